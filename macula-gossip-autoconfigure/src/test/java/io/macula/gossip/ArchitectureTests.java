@@ -254,7 +254,9 @@ class ArchitectureTests {
 				.map((sources) -> sources.resolve((ROOT + "." + name).replace('.', '/')))
 				.filter(Files::isDirectory)
 				.toList();
-			assertThat(directories).as("a package is in exactly one module, because the module path forbids split packages").hasSize(1);
+			assertThat(directories)
+				.as("a package is in exactly one module, because the module path forbids split packages")
+				.hasSize(1);
 			Path directory = directories.get(0);
 			try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.java")) {
 				for (Path file : files) {

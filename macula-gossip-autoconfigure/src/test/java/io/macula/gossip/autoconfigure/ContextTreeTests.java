@@ -67,8 +67,8 @@ class ContextTreeTests {
 	void whenOnlyParentHasListenerShouldDeliverEvents() {
 		try (AnnotationConfigApplicationContext parent = context(null)) {
 			this.contextRunner.withParent(parent)
-				.run((context) -> whileSecondNodeIsUp(
-						() -> Awaitility.await().until(() -> !parent.getBean(Listeners.class).fromGossipListener.isEmpty())));
+				.run((context) -> whileSecondNodeIsUp(() -> Awaitility.await()
+					.until(() -> !parent.getBean(Listeners.class).fromGossipListener.isEmpty())));
 		}
 	}
 
@@ -91,8 +91,8 @@ class ContextTreeTests {
 			AnnotationConfigApplicationContext child = context(context.getSourceApplicationContext());
 			Listeners listeners = child.getBean(Listeners.class);
 			child.close();
-			whileSecondNodeIsUp(
-					() -> Awaitility.await().until(() -> !context.getBean(Listeners.class).fromGossipListener.isEmpty()));
+			whileSecondNodeIsUp(() -> Awaitility.await()
+				.until(() -> !context.getBean(Listeners.class).fromGossipListener.isEmpty()));
 			assertThat(listeners.fromEventListener).isEmpty();
 			assertThat(listeners.fromGossipListener).isEmpty();
 		});

@@ -70,8 +70,8 @@ class GossipConfigurationFailureAnalyzerTests {
 			"leader.Leadership,true,Set macula.gossip.leader.enabled=true",
 			"cache.ClusterCaches,true,Set macula.gossip.cache.names=",
 			"beam.PhoenixPubSub,true,Set macula.gossip.phoenix.pubsub=" })
-	void whenRequiredBeanIsDisabledShouldNameTheProperty(String type, boolean enabled, String advice, CapturedOutput output)
-			throws ClassNotFoundException {
+	void whenRequiredBeanIsDisabledShouldNameTheProperty(String type, boolean enabled, String advice,
+			CapturedOutput output) throws ClassNotFoundException {
 		ResolvableType wanted = ResolvableType.forClass(Class.forName("io.macula.gossip." + type));
 		SpringApplication application = new SpringApplication(TestConfiguration.class);
 		application.setWebApplicationType(WebApplicationType.NONE);

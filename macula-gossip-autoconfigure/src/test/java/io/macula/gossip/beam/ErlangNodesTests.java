@@ -91,8 +91,7 @@ class ErlangNodesTests {
 	}
 
 	@Test
-	void whenHostIsDualStackShouldWarnOnlyIfNodeIsUnreachableOverIpv4AndIpv6(CapturedOutput output)
-			throws Exception {
+	void whenHostIsDualStackShouldWarnOnlyIfNodeIsUnreachableOverIpv4AndIpv6(CapturedOutput output) throws Exception {
 		ApplicationContext jvm = this.cluster.start("a", DualStack.class,
 				"macula.gossip.erlang-nodes=shop@localhost,absent@localhost");
 		this.cluster.startElixir();

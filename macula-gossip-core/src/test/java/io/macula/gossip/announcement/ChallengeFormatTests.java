@@ -80,7 +80,9 @@ class ChallengeFormatTests {
 			assertThat(response).hasSameSizeAs(challenge).doesNotContain('|');
 			assertThat(challenge.length).isLessThanOrEqualTo(AnnouncementFormat.MAX_BYTES);
 			assertThat(challenge).doesNotContain('|');
-			assertThat(challenge.length % 16).as("the challenge length is a multiple of 16, so libcluster logs no decryption warning").isZero();
+			assertThat(challenge.length % 16)
+				.as("the challenge length is a multiple of 16, so libcluster logs no decryption warning")
+				.isZero();
 			assertThat(decode(this.format, response)).isInstanceOf(Decoded.Response.class);
 		}
 	}
@@ -136,16 +138,19 @@ class ChallengeFormatTests {
 		for (int i = "MACULA_PROOF:".length(); i < response.length; i++) {
 			byte[] changed = response.clone();
 			changed[i] = (byte) ((changed[i] == 'A') ? 'B' : 'A');
-			assertThat(decode(this.format, changed)).as("a response with byte %d modified is rejected", i).isInstanceOf(Decoded.Refusal.class);
+			assertThat(decode(this.format, changed)).as("a response with byte %d modified is rejected", i)
+				.isInstanceOf(Decoded.Refusal.class);
 		}
 	}
 
 	@Test
 	void whenAuthenticatedContentIsInvalidShouldBeMalformed() {
 		assertThat(decode(this.format, bytes("MACULA_ASK:"))).isEqualTo(Decoded.Refusal.MALFORMED);
-		assertThat(decode(this.format, bytes("MACULA_ASK:" + NONCE_DIGITS + "+" + "0".repeat(64)))).as("a challenge without a node name is malformed")
+		assertThat(decode(this.format, bytes("MACULA_ASK:" + NONCE_DIGITS + "+" + "0".repeat(64))))
+			.as("a challenge without a node name is malformed")
 			.isEqualTo(Decoded.Refusal.MALFORMED);
-		assertThat(decode(this.format, signed("MACULA_PROOF:" + NONCE_DIGITS + "00010000000x+a@h"))).as("a response with a non-hexadecimal digit is malformed")
+		assertThat(decode(this.format, signed("MACULA_PROOF:" + NONCE_DIGITS + "00010000000x+a@h")))
+			.as("a response with a non-hexadecimal digit is malformed")
 			.isEqualTo(Decoded.Refusal.MALFORMED);
 		assertThat(
 				decode(this.format, this.format.response(new Decoded.Challenge(NODE, "x".repeat(32), 0), 1, 1, false)))

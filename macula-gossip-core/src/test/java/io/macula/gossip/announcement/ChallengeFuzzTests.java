@@ -49,7 +49,8 @@ class ChallengeFuzzTests {
 
 	private static byte @Nullable [] encode(@Nullable Decoded decoded) {
 		if (decoded instanceof Decoded.Challenge challenge) {
-			byte[] challengeBytes = FORMAT.challenge(challenge.node(), HexFormat.of().parseHex(challenge.nonce()), challenge.key());
+			byte[] challengeBytes = FORMAT.challenge(challenge.node(), HexFormat.of().parseHex(challenge.nonce()),
+					challenge.key());
 			assertThat(FORMAT.response(challenge, 1, 0, false)).hasSameSizeAs(challengeBytes);
 			return challengeBytes;
 		}

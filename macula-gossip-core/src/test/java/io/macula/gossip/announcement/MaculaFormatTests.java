@@ -96,7 +96,9 @@ class MaculaFormatTests {
 			changed[bit / 8] ^= (byte) (1 << (bit % 8));
 			boolean onlyTheCaseOfADigit = new String(changed, StandardCharsets.ISO_8859_1).equalsIgnoreCase(
 					new String(datagram, StandardCharsets.ISO_8859_1)) && bit / 8 > NODE.value().length() + 14;
-			assertThat(decode(this.signed, changed).equals(accepted)).as("with bit %d flipped, the datagram is accepted only if just a hex digit's case changed", bit).isEqualTo(onlyTheCaseOfADigit);
+			assertThat(decode(this.signed, changed).equals(accepted))
+				.as("with bit %d flipped, the datagram is accepted only if just a hex digit's case changed", bit)
+				.isEqualTo(onlyTheCaseOfADigit);
 		}
 	}
 

@@ -137,7 +137,8 @@ class BeamClusterTests {
 			long cut = System.nanoTime();
 			beam.writeLine("erlang:disconnect_node('" + JVM + "').");
 			await().until(() -> this.recorder.events.size() == 4);
-			assertThat(Duration.ofNanos(System.nanoTime() - cut)).as("time to reconnect (1.5 intervals of 1500 ms, plus a margin)")
+			assertThat(Duration.ofNanos(System.nanoTime() - cut))
+				.as("time to reconnect (1.5 intervals of 1500 ms, plus a margin)")
 				.isLessThan(Duration.ofSeconds(4));
 			assertThat(this.recorder.events).endsWith("NodeDownEvent " + BEAM + " LINK_CLOSED", "NodeUpEvent " + BEAM);
 		}
@@ -191,7 +192,8 @@ class BeamClusterTests {
 			beam.signal("STOP");
 			long stopped = System.nanoTime();
 			await().until(() -> this.recorder.events.size() == 3);
-			assertThat(Duration.ofNanos(System.nanoTime() - stopped)).as("time to detect the paused node (five seconds, plus a margin)")
+			assertThat(Duration.ofNanos(System.nanoTime() - stopped))
+				.as("time to detect the paused node (five seconds, plus a margin)")
 				.isLessThan(Duration.ofSeconds(7));
 			assertThat(this.recorder.events).endsWith("NodeDownEvent " + BEAM + " UNRESPONSIVE");
 		}
@@ -222,7 +224,8 @@ class BeamClusterTests {
 			ChildProcess.signal("CONT", other.pid());
 			assertNoNodeGoesDownFor(Duration.ofSeconds(3));
 			sending.set(false);
-			assertThat(senders).as("each sender had a message refused during the pause").allMatch(CompletableFuture::join);
+			assertThat(senders).as("each sender had a message refused during the pause")
+				.allMatch(CompletableFuture::join);
 			assertThat(this.recorder.events).noneMatch((event) -> event.contains("Down"));
 			assertThat(other.seen(JVM)).containsExactly("up " + JVM);
 		}

@@ -204,8 +204,9 @@ class BeamInteropTests {
 			}
 			awaitSeen(beam, within(1), "up", "down");
 			try (JvmPeer restarted = process(Protocol.MACULA, secret, true)) {
-				within(10).until(
-						() -> restarted.status().stream().anyMatch((line) -> line.contains("distribution.hidden=false")));
+				within(10).until(() -> restarted.status()
+					.stream()
+					.anyMatch((line) -> line.contains("distribution.hidden=false")));
 				assertThat(restarted.seen(BEAM.toString())).isEmpty();
 			}
 		}

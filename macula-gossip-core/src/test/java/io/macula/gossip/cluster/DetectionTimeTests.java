@@ -84,7 +84,8 @@ class DetectionTimeTests {
 			.assertSeen(killed, HostCluster.UP_WITHIN.plus(JVM_START_TIME), List.of(restarted),
 					this.hosts.heartbeat().names(others(restarted)), "up");
 		for (JvmPeer other : this.hosts.peers()) {
-			assertThat(other.seen("heartbeat", restarted.name("heartbeat"))).as("%s reports no down event for the restarted node in heartbeat mode", other)
+			assertThat(other.seen("heartbeat", restarted.name("heartbeat")))
+				.as("%s reports no down event for the restarted node in heartbeat mode", other)
 				.noneMatch((line) -> line.what().startsWith("down"));
 		}
 	}
@@ -97,7 +98,8 @@ class DetectionTimeTests {
 		Awaitility.await().atMost(Duration.ofSeconds(20)).until(joining::isReady);
 		long ready = joining.reports("ready").get(0).at();
 		assertSeen(this.hosts.links(), ready, joining, seen);
-		this.hosts.links().assertSeen(ready, MAX_DELAY, List.of(joining), this.hosts.links().names(others(joining)), "up");
+		this.hosts.links()
+			.assertSeen(ready, MAX_DELAY, List.of(joining), this.hosts.links().names(others(joining)), "up");
 	}
 
 	private void assertSeen(ClusterView cluster, long since, JvmPeer subject, String... seen) {

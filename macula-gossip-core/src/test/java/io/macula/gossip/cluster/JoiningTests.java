@@ -39,7 +39,9 @@ class JoiningTests {
 			this.statesDuringStart.clear();
 			assertThat(this.node.isJoining()).isFalse();
 			this.node.start();
-			assertThat(this.statesDuringStart).as("isJoining(), isStarting() and isFindingNodes() while start() is running").containsExactly(true, true, false);
+			assertThat(this.statesDuringStart)
+				.as("isJoining(), isStarting() and isFindingNodes() while start() is running")
+				.containsExactly(true, true, false);
 			Awaitility.await().until(() -> !this.node.isJoining());
 			this.node.stop();
 		}
@@ -53,7 +55,8 @@ class JoiningTests {
 	private Instant recordStateDuringStart() {
 		if (this.statesDuringStart.isEmpty() && this.node != null && this.node.isRunning()) {
 			JoinProgress progress = new JoinProgress(this.node);
-			this.statesDuringStart.addAll(List.of(this.node.isJoining(), progress.isStarting(), progress.isFindingNodes()));
+			this.statesDuringStart
+				.addAll(List.of(this.node.isJoining(), progress.isStarting(), progress.isFindingNodes()));
 		}
 		return Instant.now();
 	}

@@ -37,7 +37,10 @@ class LogMessagesTests {
 			.anyMatch((line) -> line.contains("this node has left"))
 			.noneMatch((line) -> line.contains(second.getNodeName() + " is down"))
 			.noneMatch((line) -> line.contains("cookie"))
-			.filteredOn((line) -> line.contains("EPMD")).singleElement().asString().contains("This node serves EPMD, Erlang's port mapper");
+			.filteredOn((line) -> line.contains("EPMD"))
+			.singleElement()
+			.asString()
+			.contains("This node serves EPMD, Erlang's port mapper");
 	}
 
 	@Test

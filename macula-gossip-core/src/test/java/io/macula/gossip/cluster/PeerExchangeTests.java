@@ -42,7 +42,8 @@ class PeerExchangeTests {
 
 	@Test
 	void whenClusterIsOpenShouldNotExchangePeers() {
-		assertOnlyTheSeedIsKnown(startNodesWithOneSeed((builder) -> builder.links((links) -> links.setCookie("macula"))));
+		assertOnlyTheSeedIsKnown(
+				startNodesWithOneSeed((builder) -> builder.links((links) -> links.setCookie("macula"))));
 	}
 
 	@Test

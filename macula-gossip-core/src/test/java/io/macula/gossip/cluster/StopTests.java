@@ -83,7 +83,8 @@ class StopTests {
 		call("later", null, Object.class).join();
 		Thread stop = new Thread(this.b::stop);
 		stop.start();
-		Awaitility.await("stop() waits for the running handler").until(() -> stop.getState() == Thread.State.TIMED_WAITING);
+		Awaitility.await("stop() waits for the running handler")
+			.until(() -> stop.getState() == Thread.State.TIMED_WAITING);
 		handlerReleased.countDown();
 		assertThat(first.get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
 		assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> second.get(10, TimeUnit.SECONDS))
@@ -133,12 +134,14 @@ class StopTests {
 				Awaitility.await("more than 10 flood messages are sent").until(() -> sent.get() > 10);
 				Thread stop = new Thread(this.b::stop);
 				stop.start();
-				Awaitility.await("stop() waits for the running handler").until(() -> stop.getState() == Thread.State.TIMED_WAITING);
+				Awaitility.await("stop() waits for the running handler")
+					.until(() -> stop.getState() == Thread.State.TIMED_WAITING);
 				handlerReleased.release();
 				assertThat(call.get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
 				stop.join();
 				flooding.set(false);
-				Awaitility.await("the stopped node is detected as down").until(() -> !this.a.getConnected().contains(B));
+				Awaitility.await("the stopped node is detected as down")
+					.until(() -> !this.a.getConnected().contains(B));
 				this.b.start();
 				Awaitility.await("the restarted node is linked again").until(() -> this.a.getConnected().contains(B));
 			}

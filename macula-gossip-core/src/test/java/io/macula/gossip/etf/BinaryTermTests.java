@@ -39,8 +39,10 @@ class BinaryTermTests {
 			.hasToString("<<\"grüße, länger\"/utf8>>");
 		assertThat(TermEncoder.encode(tuple)).isEqualTo(encoded);
 		Arrays.fill(encoded, (byte) 'x');
-		assertThat(((BinaryTerm) tuple.get(0)).utf8()).as("a small binary is copied out of the input array").isEqualTo("a");
-		assertThat(((BinaryTerm) tuple.get(1)).utf8()).as("a large binary shares the input array").isEqualTo("x".repeat(16));
+		assertThat(((BinaryTerm) tuple.get(0)).utf8()).as("a small binary is copied out of the input array")
+			.isEqualTo("a");
+		assertThat(((BinaryTerm) tuple.get(1)).utf8()).as("a large binary shares the input array")
+			.isEqualTo("x".repeat(16));
 		assertThat(((BinaryTerm) tuple.get(1)).asBuffer().remaining()).isEqualTo(16);
 	}
 
@@ -55,8 +57,11 @@ class BinaryTermTests {
 	@Test
 	void whenBytesAreNotUtf8ShouldReturnNullText() {
 		assertThat(BinaryTerm.of((byte) 0xFF).utf8()).isNull();
-		assertThat(BinaryTerm.of((byte) 0xC0, (byte) 0x80).utf8()).as("an overlong encoding is not valid UTF-8").isNull();
-		assertThat(BinaryTerm.of((byte) 0xED, (byte) 0xA0, (byte) 0x80).utf8()).as("an encoded surrogate is not valid UTF-8").isNull();
+		assertThat(BinaryTerm.of((byte) 0xC0, (byte) 0x80).utf8()).as("an overlong encoding is not valid UTF-8")
+			.isNull();
+		assertThat(BinaryTerm.of((byte) 0xED, (byte) 0xA0, (byte) 0x80).utf8())
+			.as("an encoded surrogate is not valid UTF-8")
+			.isNull();
 	}
 
 	@Test

@@ -43,7 +43,8 @@ class HostileBytesTests {
 			}
 			terms += feed(bytes);
 		}
-		assertThat(terms).as("number of mutated inputs that still decode as valid terms").isBetween(INPUTS / 100, INPUTS * 9 / 10);
+		assertThat(terms).as("number of mutated inputs that still decode as valid terms")
+			.isBetween(INPUTS / 100, INPUTS * 9 / 10);
 	}
 
 	@Test
@@ -53,7 +54,9 @@ class HostileBytesTests {
 			for (byte[] sample : samples()) {
 				int step = 1 + sample.length / 200;
 				for (int length = 0; length < sample.length; length += step) {
-					assertThat(feed(Arrays.copyOf(sample, length))).as("a term truncated to %d bytes is rejected (seed %d)", length, SEED).isZero();
+					assertThat(feed(Arrays.copyOf(sample, length)))
+						.as("a term truncated to %d bytes is rejected (seed %d)", length, SEED)
+						.isZero();
 					inputs++;
 				}
 			}
@@ -97,7 +100,9 @@ class HostileBytesTests {
 			return 0;
 		}
 		catch (Throwable ex) {
-			throw new AssertionError("Decoding or round trip failed with seed " + SEED + ", bytes " + HexFormat.of().formatHex(bytes), ex);
+			throw new AssertionError(
+					"Decoding or round trip failed with seed " + SEED + ", bytes " + HexFormat.of().formatHex(bytes),
+					ex);
 		}
 	}
 

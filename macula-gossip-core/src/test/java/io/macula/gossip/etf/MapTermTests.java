@@ -76,7 +76,8 @@ class MapTermTests {
 		for (int i = 0; i < Keys.MOST_UNSORTED; i++) {
 			keys.put(Term.of("more-" + i), ONE);
 		}
-		assertThat(MapTerm.of(keys).toJava()).as("a large map converts to a Java map if all its keys become strings").isInstanceOf(Map.class);
+		assertThat(MapTerm.of(keys).toJava()).as("a large map converts to a Java map if all its keys become strings")
+			.isInstanceOf(Map.class);
 	}
 
 	@Test

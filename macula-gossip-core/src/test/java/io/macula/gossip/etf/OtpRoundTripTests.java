@@ -51,7 +51,9 @@ class OtpRoundTripTests {
 		for (int count = 0; count < TERMS; count++) {
 			Term term = generator.next();
 			Term back = this.decoder.decode(erlang.encodeAgain(TermEncoder.encode(term)));
-			assertThat(back).as("the term survives a round trip through OTP (seed %d, term %d)", SEED, count).isEqualTo(term).hasSameHashCodeAs(term);
+			assertThat(back).as("the term survives a round trip through OTP (seed %d, term %d)", SEED, count)
+				.isEqualTo(term)
+				.hasSameHashCodeAs(term);
 		}
 	}
 

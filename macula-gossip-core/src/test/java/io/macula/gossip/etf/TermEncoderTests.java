@@ -86,7 +86,8 @@ class TermEncoderTests {
 		byte[] filled = encoder.write(large).take();
 		assertThat(filled).isEqualTo(TermEncoder.encode(large));
 		encoder.write(large);
-		assertThat(HEX.formatHex(taken)).as("later writes do not modify an array that take() returned").isEqualTo("70 83 77 03 61 40 62");
+		assertThat(HEX.formatHex(taken)).as("later writes do not modify an array that take() returned")
+			.isEqualTo("70 83 77 03 61 40 62");
 		assertThat(encoder.take()).isEqualTo(filled).isNotSameAs(filled);
 	}
 

@@ -26,7 +26,8 @@ class TermOrderTests {
 				int order = ORDER.compare(one, other);
 				if ((order == 0) != one.equals(other)
 						|| Integer.signum(order) != -Integer.signum(ORDER.compare(other, one))) {
-					throw new AssertionError("Comparison is not antisymmetric or contradicts equals for " + one + " and " + other);
+					throw new AssertionError(
+							"Comparison is not antisymmetric or contradicts equals for " + one + " and " + other);
 				}
 			}
 		}
@@ -39,7 +40,8 @@ class TermOrderTests {
 		for (int first = 0; first < terms.size(); first++) {
 			for (int second = first; second < terms.size(); second++) {
 				if (ORDER.compare(terms.get(first), terms.get(second)) > 0) {
-					throw new AssertionError("Terms are out of order after sorting: " + terms.get(first) + " and " + terms.get(second));
+					throw new AssertionError(
+							"Terms are out of order after sorting: " + terms.get(first) + " and " + terms.get(second));
 				}
 			}
 		}

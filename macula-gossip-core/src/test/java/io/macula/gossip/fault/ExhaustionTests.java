@@ -77,7 +77,8 @@ class ExhaustionTests {
 			cluster.assertSeen(releasedAt, RECOVERED_WITHIN, List.of(newcomer), cluster.names(others), "up");
 			cluster.assertNothingSeen(others, cluster.names(others));
 		}
-		assertThat(descriptors.log().size() - logged).as("lines logged during three seconds without file descriptors: %s", descriptors)
+		assertThat(descriptors.log().size() - logged)
+			.as("lines logged during three seconds without file descriptors: %s", descriptors)
 			.isLessThanOrEqualTo(6);
 		assertHealthy();
 	}
@@ -106,7 +107,8 @@ class ExhaustionTests {
 			throw ex;
 		}
 		long lastUp = starved.reports("up").stream().mapToLong(JvmPeer.Report::at).max().orElseThrow();
-		System.out.printf("Linked %d ms after the heap was released%n", lastUp - starved.reports("returned").get(0).at());
+		System.out.printf("Linked %d ms after the heap was released%n",
+				lastUp - starved.reports("returned").get(0).at());
 	}
 
 	private void awaitLinked(int port) {

@@ -54,7 +54,8 @@ class ReceiveOutageTests {
 			.atMost(Duration.ofSeconds(10))
 			.until(() -> node.getConnected().contains(other.getNodeName()));
 		release.run();
-		Awaitility.await().until(() -> node.getNodes().get(0).lastHeardAt().isAfter(lastAnnouncementTime.plusSeconds(1)));
+		Awaitility.await()
+			.until(() -> node.getNodes().get(0).lastHeardAt().isAfter(lastAnnouncementTime.plusSeconds(1)));
 		assertThat(this.recorder.events).noneMatch((event) -> event.contains("Down"));
 		other.stop();
 		Awaitility.await().until(() -> this.recorder.events.contains("NodeDownEvent b@127.0.0.1 LEFT"));

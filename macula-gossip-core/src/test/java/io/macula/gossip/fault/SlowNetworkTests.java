@@ -87,7 +87,8 @@ class SlowNetworkTests {
 					|| this.eventsOfB.events.size() > 2);
 			assertThat(this.eventsOfA.events).containsExactly("NodeDiscoveredEvent " + B, "NodeUpEvent " + B);
 			assertThat(this.eventsOfB.events).containsExactly("NodeDiscoveredEvent " + A, "NodeUpEvent " + A);
-			assertThat(Duration.ofNanos(System.nanoTime() - began)).as("transfer time, which must exceed twice the failure detection time")
+			assertThat(Duration.ofNanos(System.nanoTime() - began))
+				.as("transfer time, which must exceed twice the failure detection time")
 				.isGreaterThan(INTERVAL.multipliedBy(7));
 			a.stop();
 			b.stop();

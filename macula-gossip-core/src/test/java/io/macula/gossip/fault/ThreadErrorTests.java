@@ -53,8 +53,10 @@ class ThreadErrorTests {
 			new InjectionPoint("service.dispatch.EventDispatcher", "deliver", "gossip-default-events"),
 			InjectionPoint.unlogged("service.linking.HostCheck", "lookUp", "gossip-resolve"),
 			new InjectionPoint("service.linking.HostCheck", "lookUp", "gossip-compare", Cause.ANNOUNCEMENT, false),
-			new InjectionPoint("service.linking.PendingChallenges", "overdue", "gossip-default-ask", Cause.OUTGOING_LINK),
-			new InjectionPoint("service.linking.PendingChallenges", "attempt", "gossip-default-receive", Cause.SILENT_NODE),
+			new InjectionPoint("service.linking.PendingChallenges", "overdue", "gossip-default-ask",
+					Cause.OUTGOING_LINK),
+			new InjectionPoint("service.linking.PendingChallenges", "attempt", "gossip-default-receive",
+					Cause.SILENT_NODE),
 			new InjectionPoint("service.linking.MetadataExchange", "readMetadata", "gossip-default-metadata"),
 			new InjectionPoint("service.runtime.LinkInputs", "linkUp", "gossip-links-"),
 			InjectionPoint.unlogged("distribution.node.Dialer", "run", "gossip-dial-"),
@@ -63,7 +65,8 @@ class ThreadErrorTests {
 			// This entry precedes the first restart of the debugged node, after which
 			// either node may run the embedded EPMD
 			new InjectionPoint("distribution.epmd.EpmdServerLoop", "serveReady", "macula-epmd-"),
-			new InjectionPoint("distribution.node.PendingHandshakes", "tryAcquire", "gossip-accept-", Cause.INCOMING_LINK),
+			new InjectionPoint("distribution.node.PendingHandshakes", "tryAcquire", "gossip-accept-",
+					Cause.INCOMING_LINK),
 			new InjectionPoint("distribution.node.Admission", "admit", "gossip-handshake-", Cause.INCOMING_LINK),
 			new InjectionPoint("distribution.frame.IncomingFrames", "next", "gossip-link-"),
 			new InjectionPoint("distribution.process.Calls", "end", "gossip-timer-", Cause.CALL),
@@ -107,7 +110,9 @@ class ThreadErrorTests {
 				Stopwatch thrown = Stopwatch.start();
 				awaitDown(point);
 				if (point.logged) {
-					await().untilAsserted(() -> assertThat(loggedErrors()).as("errors logged after injecting one at %s", point).isGreaterThan(errorsBefore));
+					await().untilAsserted(
+							() -> assertThat(loggedErrors()).as("errors logged after injecting one at %s", point)
+								.isGreaterThan(errorsBefore));
 				}
 				// The nodes must be linked again, which shows that the error did no
 				// lasting damage
@@ -132,8 +137,8 @@ class ThreadErrorTests {
 	private void assertRecovered(JvmPeer other) {
 		this.debugged.forget();
 		other.command("restart");
-		await().untilAsserted(
-				() -> assertThat(this.debugged.seen(OTHER)).containsExactly("down LINK_CLOSED " + OTHER, "up " + OTHER));
+		await().untilAsserted(() -> assertThat(this.debugged.seen(OTHER)).containsExactly("down LINK_CLOSED " + OTHER,
+				"up " + OTHER));
 		awaitLinked(other, "after all errors");
 		await().untilAsserted(() -> assertThat(this.debugged.status()).contains("health UP"));
 	}
@@ -174,17 +179,20 @@ class ThreadErrorTests {
 	}
 
 	private void awaitDown(InjectionPoint point) {
-		await().untilAsserted(() -> assertThat(this.debugged.status()).as("status after injecting an error at %s", point)
-			.contains("health DOWN")
-			.anyMatch((line) -> line.startsWith("problem Thread '" + point.thread)
-					&& line.endsWith(PeerProgram.FAULT + ".")));
+		await()
+			.untilAsserted(() -> assertThat(this.debugged.status()).as("status after injecting an error at %s", point)
+				.contains("health DOWN")
+				.anyMatch((line) -> line.startsWith("problem Thread '" + point.thread)
+						&& line.endsWith(PeerProgram.FAULT + ".")));
 	}
 
 	private void awaitLinked(JvmPeer other, String when) {
 		await().untilAsserted(() -> {
 			List<String> seen = this.debugged.status();
 			List<String> seenByOther = other.status();
-			assertThat(seen).as("status of the debugged node (%s); the peer's status is %s; log: %s", when, seenByOther, this.debugged.log())
+			assertThat(seen)
+				.as("status of the debugged node (%s); the peer's status is %s; log: %s", when, seenByOther,
+						this.debugged.log())
 				.contains("member " + OTHER + " CONNECTED")
 				.noneMatch((line) -> line.startsWith("problem ") && !line.startsWith("problem Thread '"));
 			assertThat(seenByOther).as("status of the peer (%s); log: %s", when, other.log())

@@ -218,26 +218,31 @@ final class FloodScenario implements AutoCloseable {
 				kind, sent, seconds, joins, this.baselineJoinTime, peak, before, lines);
 		Duration limit = (kind == Flood.Kind.TARPIT || this.mode == ConnectionMode.HEARTBEAT) ? UP_DESPITE_LOSS_WITHIN
 				: UP_WITHIN;
-		assertThat(joins).as("%s flood: time until a new node is up", kind).allMatch((time) -> time.compareTo(limit) < 0);
-		assertThat(peak.heap() - before.heap()).as("%s flood: peak heap growth in bytes", kind).isLessThan(MAX_HEAP_GROWTH);
+		assertThat(joins).as("%s flood: time until a new node is up", kind)
+			.allMatch((time) -> time.compareTo(limit) < 0);
+		assertThat(peak.heap() - before.heap()).as("%s flood: peak heap growth in bytes", kind)
+			.isLessThan(MAX_HEAP_GROWTH);
 		assertThat(peak.threads() - before.threads()).as("%s flood: peak number of additional threads", kind)
 			.isLessThan(MAX_THREADS_PER_NODE * (this.nodes.size() + 1));
-		assertThat(peak.descriptors() - before.descriptors()).as("%s flood: peak number of additional file descriptors", kind)
+		assertThat(peak.descriptors() - before.descriptors())
+			.as("%s flood: peak number of additional file descriptors", kind)
 			.isLessThan(MAX_DESCRIPTORS);
 		int maxLines = (this.mode == ConnectionMode.HEARTBEAT) ? (this.nodes.size() + 1) * (int) (seconds + 1)
 				: Math.max(this.nodes.size() + 1, (int) seconds);
 		int otherLines = QUEUED_LINES * this.nodes.size() + ((kind == Flood.Kind.TARPIT) ? EPMD_LINES : 0);
 		assertThat(lines).as("%s flood: additional log lines in %.1f s", kind, seconds)
 			.isLessThanOrEqualTo(LINES_PER_SECOND * maxLines + otherLines);
-		assertThat(ResourceUse.afterCollection().heap() - before.heap()).as("%s flood: heap growth in bytes after the flood", kind)
+		assertThat(ResourceUse.afterCollection().heap() - before.heap())
+			.as("%s flood: heap growth in bytes after the flood", kind)
 			.isLessThan(MAX_HEAP_AFTER_FLOOD);
 		String newcomerIsDown = "NodeDownEvent newcomer@127.0.0.1 "
 				+ ((this.mode == ConnectionMode.HEARTBEAT) ? "(LEFT|SILENT)" : "LINK_CLOSED");
 		// Events lag behind the member table, because they queue behind the events for
 		// fake names
-		await(EVENTS_DELIVERED_WITHIN).untilAsserted(() -> assertThat(downs()).as("%s flood: down events that listeners received", kind)
-			.hasSize(joins.size() * this.nodes.size())
-			.allMatch((event) -> event.matches(newcomerIsDown)));
+		await(EVENTS_DELIVERED_WITHIN)
+			.untilAsserted(() -> assertThat(downs()).as("%s flood: down events that listeners received", kind)
+				.hasSize(joins.size() * this.nodes.size())
+				.allMatch((event) -> event.matches(newcomerIsDown)));
 		return sent;
 	}
 
@@ -247,9 +252,11 @@ final class FloodScenario implements AutoCloseable {
 	 */
 	void assertResourcesReleased() {
 		await(RELEASED_WITHIN).untilAsserted(() -> {
-			assertThat(ResourceUse.afterCollection().heap() - this.before.heap()).as("heap growth in bytes after all floods")
+			assertThat(ResourceUse.afterCollection().heap() - this.before.heap())
+				.as("heap growth in bytes after all floods")
 				.isLessThan(MAX_HEAP_RETAINED);
-			assertThat(ResourceUse.now().threads()).as("threads after all floods").isLessThanOrEqualTo(this.before.threads() + 8);
+			assertThat(ResourceUse.now().threads()).as("threads after all floods")
+				.isLessThanOrEqualTo(this.before.threads() + 8);
 			assertThat(ResourceUse.now().descriptors()).as("file descriptors after all floods")
 				.isLessThanOrEqualTo(this.before.descriptors() + 8);
 		});

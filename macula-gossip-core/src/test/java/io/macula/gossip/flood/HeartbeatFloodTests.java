@@ -46,8 +46,8 @@ class HeartbeatFloodTests {
 		assertSurvivesFloods(UnaryOperator.identity(), Flood.Kind.FORGED_NAMES);
 	}
 
-	private static void assertSurvivesFloods(UnaryOperator<GossipClusterBuilder> settings, Flood.Kind first, Flood.Kind... more)
-			throws Exception {
+	private static void assertSurvivesFloods(UnaryOperator<GossipClusterBuilder> settings, Flood.Kind first,
+			Flood.Kind... more) throws Exception {
 		try (FloodScenario scenario = new FloodScenario(ConnectionMode.HEARTBEAT, settings)) {
 			for (Flood.Kind kind : EnumSet.of(first, more)) {
 				scenario.assertSurvives(kind);

@@ -28,7 +28,8 @@ class TarpitFloodTests {
 	void whenAThousandNamesLeadToATarpitShouldKeepMembership() throws Exception {
 		try (FloodScenario scenario = new FloodScenario(ConnectionMode.DISTRIBUTION,
 				(builder) -> builder.links((links) -> links.setCookie(CookieChoice.OPEN_CLUSTER)))) {
-			assertThat(scenario.assertSurvives(Flood.Kind.TARPIT)).as("the tarpit's summary of announcements sent and connections accepted")
+			assertThat(scenario.assertSurvives(Flood.Kind.TARPIT))
+				.as("the tarpit's summary of announcements sent and connections accepted")
 				.matches("sent \\d{3,} for 1000 of 1000 names, which caught [1-9]\\d+ connections");
 			scenario.assertResourcesReleased();
 		}

@@ -49,7 +49,8 @@ class NamespaceAddressTests {
 			awaitUpByIpv6(hosts, clusters);
 			for (JvmPeer host : hosts) {
 				await().until(() -> host.count("heartbeat", AnnouncementResult.OWN) >= 3);
-				assertThat(host.count("heartbeat", AnnouncementResult.OWN)).as("own announcements received (each may loop back only once)")
+				assertThat(host.count("heartbeat", AnnouncementResult.OWN))
+					.as("own announcements received (each may loop back only once)")
 					.isLessThanOrEqualTo(host.count("heartbeat", AnnouncementResult.SENT));
 			}
 		}
@@ -225,7 +226,8 @@ class NamespaceAddressTests {
 			});
 			await().until(() -> middle.count("both", AnnouncementResult.OWN) >= 8);
 			assertThat(middle.seen("near", farHost.name("far"))).isEmpty();
-			assertThat(middle.count("both", AnnouncementResult.OWN)).as("own announcements received (each may loop back only once)")
+			assertThat(middle.count("both", AnnouncementResult.OWN))
+				.as("own announcements received (each may loop back only once)")
 				.isLessThanOrEqualTo(middle.count("both", AnnouncementResult.SENT));
 		}
 	}

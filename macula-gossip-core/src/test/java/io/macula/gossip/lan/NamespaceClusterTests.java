@@ -66,18 +66,20 @@ class NamespaceClusterTests extends NamespaceFixture {
 				"down UNRESPONSIVE");
 		this.links.assertSeen(cut, HostCluster.UNRESPONSIVE_WITHIN, blockedSender, this.links.names(blockedReceiver),
 				"down LINK_CLOSED");
-		this.heartbeat.assertSeen(cut, HostCluster.SILENT_WITHIN, blockedReceiver, this.heartbeat.names(blockedSender), "down SILENT");
+		this.heartbeat.assertSeen(cut, HostCluster.SILENT_WITHIN, blockedReceiver, this.heartbeat.names(blockedSender),
+				"down SILENT");
 		// Host 1 still receives announcements from host 2 and redials it, which must
 		// cause no further events
 		this.links.assertNothingMoreSeenFor(Duration.ofSeconds(4));
 
 		long healed = HostCluster.now();
 		this.lan.run("heal");
-		this.links.assertSeen(healed, HostCluster.UP_WITHIN, blockedReceiver, this.links.names(blockedSender), "down UNRESPONSIVE",
-				"up");
-		this.links.assertSeen(healed, HostCluster.UP_WITHIN, blockedSender, this.links.names(blockedReceiver), "down LINK_CLOSED", "up");
-		this.heartbeat.assertSeen(healed, HostCluster.UP_WITHIN, blockedReceiver, this.heartbeat.names(blockedSender), "down SILENT",
-				"up");
+		this.links.assertSeen(healed, HostCluster.UP_WITHIN, blockedReceiver, this.links.names(blockedSender),
+				"down UNRESPONSIVE", "up");
+		this.links.assertSeen(healed, HostCluster.UP_WITHIN, blockedSender, this.links.names(blockedReceiver),
+				"down LINK_CLOSED", "up");
+		this.heartbeat.assertSeen(healed, HostCluster.UP_WITHIN, blockedReceiver, this.heartbeat.names(blockedSender),
+				"down SILENT", "up");
 		this.heartbeat.assertNothingSeen(blockedSender, this.heartbeat.names(blockedReceiver));
 		for (ClusterView cluster : List.of(this.links, this.heartbeat)) {
 			cluster.assertNothingSeen(others, cluster.names(this.hosts));
@@ -96,7 +98,8 @@ class NamespaceClusterTests extends NamespaceFixture {
 		assertThat(this.heartbeat.isFullMesh()).isTrue();
 		for (ClusterView.Observation seen : this.heartbeat.observations(this.hosts, this.heartbeat.names(this.hosts))) {
 			for (int i = 0; i < seen.events().size(); i++) {
-				assertThat(seen.events().get(i).what()).as("events alternate between down and up in %s", seen).isEqualTo((i % 2 == 0) ? "down SILENT" : "up");
+				assertThat(seen.events().get(i).what()).as("events alternate between down and up in %s", seen)
+					.isEqualTo((i % 2 == 0) ? "down SILENT" : "up");
 				assertThat(seen.events().get(i).at()).as("time of each event in %s", seen)
 					.isLessThan(healed + HostCluster.UP_WITHIN.toMillis());
 			}

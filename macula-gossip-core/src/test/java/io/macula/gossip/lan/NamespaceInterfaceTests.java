@@ -169,9 +169,11 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 		try (JvmPeer late = HostCluster.startOnHost(this.lan, 5)) {
 			ClusterView linked = new ClusterView("links", List.of(this.hosts.get(0), this.hosts.get(1), late));
 			ClusterView heartbeatView = new ClusterView("heartbeat", linked.peers());
-			Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> !heartbeatView.names(List.of(late)).contains(""));
-			heartbeatView.assertSeen(HostCluster.now(), HostCluster.UP_WITHIN, this.hosts, heartbeatView.names(List.of(late)),
-					"up");
+			Awaitility.await()
+				.atMost(Duration.ofSeconds(20))
+				.until(() -> !heartbeatView.names(List.of(late)).contains(""));
+			heartbeatView.assertSeen(HostCluster.now(), HostCluster.UP_WITHIN, this.hosts,
+					heartbeatView.names(List.of(late)), "up");
 			Awaitility.await()
 				.atMost(HostCluster.UP_WITHIN)
 				.untilAsserted(() -> assertThat(late.status("links"))
@@ -180,7 +182,8 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 			long restored = HostCluster.now();
 			this.lan.run("exec", 5, "ip", "route", "replace", "10.77.0.0/24", "dev", "eth0");
 			linked.assertSeen(restored, LINKED_AFTER_FAILURES_WITHIN, this.hosts, linked.names(List.of(late)), "up");
-			linked.assertSeen(restored, LINKED_AFTER_FAILURES_WITHIN, List.of(late), this.links.names(this.hosts), "up");
+			linked.assertSeen(restored, LINKED_AFTER_FAILURES_WITHIN, List.of(late), this.links.names(this.hosts),
+					"up");
 			stop(late);
 		}
 	}

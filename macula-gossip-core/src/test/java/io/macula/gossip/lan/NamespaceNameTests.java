@@ -31,8 +31,8 @@ class NamespaceNameTests extends NamespaceFixture {
 	void whenNameIsInUseOnAnotherHostShouldRefuseTheSecondNodeAndWarnBoth() throws Exception {
 		JvmPeer owner = this.hosts.get(0);
 		JvmPeer witness = this.hosts.get(1);
-		try (JvmPeer duplicate = this.lan.start(3, "cluster=links", "name=" + owner.name("links"), "--", "cluster=heartbeat",
-				"name=" + owner.name("heartbeat"), "port=15893", "mode=HEARTBEAT")) {
+		try (JvmPeer duplicate = this.lan.start(3, "cluster=links", "name=" + owner.name("links"), "--",
+				"cluster=heartbeat", "name=" + owner.name("heartbeat"), "port=15893", "mode=HEARTBEAT")) {
 			Awaitility.await().atMost(Duration.ofSeconds(20)).until(duplicate::isReady);
 			// Wait longer than the failure detection time
 			ClusterView.assertNothingSeenFor(HostCluster.UNRESPONSIVE_WITHIN, this.links, this.heartbeat);

@@ -122,7 +122,8 @@ class LeaveMessageTests {
 		assertThat(receiveAnnouncement(A, 2)).isEqualTo(AnnouncementOutcome.LEFT);
 		receiveAnnouncement(c, 2);
 		receiveLeave(c, WALL_CLOCK, WALL_CLOCK, 2);
-		assertThat(receiveAnnouncement(A, 3)).as("the oldest leave message is forgotten").isEqualTo(AnnouncementOutcome.NEWCOMER);
+		assertThat(receiveAnnouncement(A, 3)).as("the oldest leave message is forgotten")
+			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(receiveAnnouncement(b, 3)).isEqualTo(AnnouncementOutcome.LEFT);
 	}
 
@@ -140,7 +141,8 @@ class LeaveMessageTests {
 	@Test
 	void whenUnknownNodeLeavesShouldKeepNoState() {
 		for (int i = 0; i < 100; i++) {
-			assertThat(receiveLeave(NodeName.of("n" + i + "@host"), WALL_CLOCK, WALL_CLOCK, 0)).isEqualTo(AnnouncementOutcome.KNOWN);
+			assertThat(receiveLeave(NodeName.of("n" + i + "@host"), WALL_CLOCK, WALL_CLOCK, 0))
+				.isEqualTo(AnnouncementOutcome.KNOWN);
 		}
 		assertThat(receiveLeave(A, WALL_CLOCK + 10, WALL_CLOCK, 0)).isEqualTo(AnnouncementOutcome.KNOWN);
 		receiveAnnouncement(A, 1);
@@ -177,8 +179,11 @@ class LeaveMessageTests {
 		receiveLeave(A, WALL_CLOCK + 29_000, WALL_CLOCK, 1);
 		receiveAnnouncement(A, 1500);
 		this.effects.clear();
-		assertThat(receiveLeave(A, WALL_CLOCK + 29_000, WALL_CLOCK + 1600, 1600)).as("a duplicate leave message is ignored, not reported as stale").isEqualTo(AnnouncementOutcome.KNOWN);
-		assertThat(receiveLeave(A, WALL_CLOCK, WALL_CLOCK + 1600, 1600)).as("a leave message dated no later than the arrival of the previous one is stale")
+		assertThat(receiveLeave(A, WALL_CLOCK + 29_000, WALL_CLOCK + 1600, 1600))
+			.as("a duplicate leave message is ignored, not reported as stale")
+			.isEqualTo(AnnouncementOutcome.KNOWN);
+		assertThat(receiveLeave(A, WALL_CLOCK, WALL_CLOCK + 1600, 1600))
+			.as("a leave message dated no later than the arrival of the previous one is stale")
 			.isEqualTo(AnnouncementOutcome.STALE);
 		assertThat(this.effects).isEmpty();
 		receiveLeave(A, WALL_CLOCK + 1700, WALL_CLOCK + 1700, 1700);
@@ -214,7 +219,9 @@ class LeaveMessageTests {
 		assertThat(receiveAnnouncement(A, 101)).isEqualTo(AnnouncementOutcome.LEFT);
 		assertThat(receiveAnnouncement(A, 800)).isEqualTo(AnnouncementOutcome.LEFT);
 		assertThat(this.effects).endsWith("down a@host LEFT");
-		assertThat(receiveAnnouncement(A, 850)).as("an announcement half an interval after the leave message counts as a restart").isEqualTo(AnnouncementOutcome.NEWCOMER);
+		assertThat(receiveAnnouncement(A, 850))
+			.as("an announcement half an interval after the leave message counts as a restart")
+			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(this.effects).endsWith("down a@host LEFT", "discovered a@host", "up a@host");
 	}
 

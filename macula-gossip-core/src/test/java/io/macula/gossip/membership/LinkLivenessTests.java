@@ -46,7 +46,9 @@ class LinkLivenessTests {
 		long now = failFiveTimes();
 		this.membership.linkUp(A, ADDRESS, false, false, nanos(now));
 		this.membership.linkDown(A, "it closed", nanos(now));
-		assertThat(dialTimesWhileAnnouncing(now + 10, now + 20)).as("the first announcement after the link closed triggers a dial").containsExactly(now + 10);
+		assertThat(dialTimesWhileAnnouncing(now + 10, now + 20))
+			.as("the first announcement after the link closed triggers a dial")
+			.containsExactly(now + 10);
 		this.membership.connectFailed(A, "refused", nanos(now + 10));
 		assertThat(dialTimesWhileAnnouncing(now + 20, now + 2000)).as("the back-off restarts from its shortest delay")
 			.singleElement()
@@ -101,7 +103,8 @@ class LinkLivenessTests {
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host");
 		assertThat(this.membership.nextDeadline()).isEqualTo(nanos(1800));
 		tickThrough(1800, 3100);
-		assertThat(this.effects).as("a silent node is probed once over its link").containsExactly("discovered a@host", "up a@host", "probe a@host");
+		assertThat(this.effects).as("a silent node is probed once over its link")
+			.containsExactly("discovered a@host", "up a@host", "probe a@host");
 		assertThat(state(A)).isEqualTo(NodeState.CONNECTED);
 		assertThat(this.membership.nextDeadline()).isEqualTo(nanos(3150));
 		this.membership.tick(nanos(3150));
@@ -181,7 +184,8 @@ class LinkLivenessTests {
 	void whenTableIsFullOfUnreachableNodesShouldAdmitNewNode() {
 		receiveAnnouncement(A, 0);
 		receiveAnnouncement(B, 1);
-		assertThat(receiveAnnouncement(C, 2)).as("nodes that are being dialled are not evicted").isEqualTo(AnnouncementOutcome.CROWDED);
+		assertThat(receiveAnnouncement(C, 2)).as("nodes that are being dialled are not evicted")
+			.isEqualTo(AnnouncementOutcome.CROWDED);
 		this.membership.connectFailed(A, "refused", nanos(3));
 		assertThat(receiveAnnouncement(C, 4)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(this.membership.view().member(A)).isNull();

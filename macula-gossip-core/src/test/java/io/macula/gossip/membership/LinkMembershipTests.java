@@ -227,7 +227,8 @@ class LinkMembershipTests {
 	void leaveShouldRemoveUnlinkedNodeButNotCancelDial() {
 		receiveAnnouncement(0);
 		this.membership.leaveReceived(A, ADDRESS, 1, 1, nanos(1));
-		assertThat(state()).as("a leave message does not remove a node that is being dialled").isEqualTo(NodeState.DISCOVERED);
+		assertThat(state()).as("a leave message does not remove a node that is being dialled")
+			.isEqualTo(NodeState.DISCOVERED);
 		linkUp(2);
 		this.membership.linkDown(A, "it closed", nanos(3));
 		this.membership.leaveReceived(A, ADDRESS, 2, 2, nanos(4));

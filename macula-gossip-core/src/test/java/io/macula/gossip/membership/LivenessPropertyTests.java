@@ -115,7 +115,8 @@ class LivenessPropertyTests {
 	}
 
 	@Property(tries = 300)
-	void whenNodesInFullTableAreForgottenShouldAdmitNewNodes(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
+	void whenNodesInFullTableAreForgottenShouldAdmitNewNodes(@ForAll("histories") List<Step> history,
+			@ForAll ConnectionMode mode) {
 		Run run = new Run(mode, history);
 		run.closeLinksOfNonAnnouncingNodes();
 		for (int i = 0; i < 2 * MAX_NODES; i++) {
@@ -123,14 +124,16 @@ class LivenessPropertyTests {
 		}
 		run.runFor(FORGOTTEN_MILLIS, (node) -> false);
 		for (int i = 0; i < MAX_NODES; i++) {
-			assertThat(run.receiveAnnouncement(NodeName.of("newcomer" + i + "@host"))).isEqualTo(AnnouncementOutcome.NEWCOMER);
+			assertThat(run.receiveAnnouncement(NodeName.of("newcomer" + i + "@host")))
+				.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		}
 		assertThat(run.receiveAnnouncement(NodeName.of("onetoomany@host")))
 			.isEqualTo((mode == ConnectionMode.DISTRIBUTION) ? AnnouncementOutcome.CROWDED : AnnouncementOutcome.FULL);
 	}
 
 	@Property(tries = 300)
-	void whenSuspectedNodeAnnouncesShouldClearSuspicion(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
+	void whenSuspectedNodeAnnouncesShouldClearSuspicion(@ForAll("histories") List<Step> history,
+			@ForAll ConnectionMode mode) {
 		Run run = new Run(mode, history);
 		for (int i = 0; i < 40 && run.suspected().isEmpty(); i++) {
 			run.after(500);
@@ -323,7 +326,8 @@ class LivenessPropertyTests {
 				tick();
 				failAllDials();
 				for (Member member : this.membership.view().members()) {
-					if (keepsAnnouncing.test(member.name()) && this.millis % 1500 < 250 && member.connectedAt() != null) {
+					if (keepsAnnouncing.test(member.name()) && this.millis % 1500 < 250
+							&& member.connectedAt() != null) {
 						receiveAnnouncement(member.name());
 					}
 				}

@@ -66,10 +66,12 @@ class LocalHealthBoundaryTests {
 		assertThat(health.detectFrom()).isEqualTo(resumedAt);
 		long next = resumedAt + LATE + 1;
 		health.ticked(next, resumedAt);
-		assertThat(health.detectFrom()).as("a late tick delays detection again after detection has resumed").isEqualTo(next + INTERVAL / 2);
+		assertThat(health.detectFrom()).as("a late tick delays detection again after detection has resumed")
+			.isEqualTo(next + INTERVAL / 2);
 		health.ticked(next + 1, next);
 		health.ticked(next + LATE + 2, next + 1);
-		assertThat(health.detectFrom()).as("a late tick delays detection again after a tick that was on time").isEqualTo(next + LATE + 2 + INTERVAL / 2);
+		assertThat(health.detectFrom()).as("a late tick delays detection again after a tick that was on time")
+			.isEqualTo(next + LATE + 2 + INTERVAL / 2);
 	}
 
 	@Test
@@ -81,10 +83,12 @@ class LocalHealthBoundaryTests {
 		health.ticked(stalledAt, stalledAt);
 		assertThat(health.detectFrom()).isEqualTo(stalledAt + INTERVAL / 2);
 		health.receiverPolled(stalledAt + INTERVAL);
-		assertThat(health.detectFrom()).as("detection waits half an interval for queued datagrams to be read").isEqualTo(stalledAt + INTERVAL + INTERVAL / 2);
+		assertThat(health.detectFrom()).as("detection waits half an interval for queued datagrams to be read")
+			.isEqualTo(stalledAt + INTERVAL + INTERVAL / 2);
 		health.receiverPolled(stalledAt + INTERVAL + 1);
 		health.ticked(stalledAt + INTERVAL + 1, stalledAt + INTERVAL + 1);
-		assertThat(health.detectFrom()).as("detection is not delayed further once the receiver runs again").isEqualTo(stalledAt + INTERVAL + INTERVAL / 2);
+		assertThat(health.detectFrom()).as("detection is not delayed further once the receiver runs again")
+			.isEqualTo(stalledAt + INTERVAL + INTERVAL / 2);
 	}
 
 	@Test

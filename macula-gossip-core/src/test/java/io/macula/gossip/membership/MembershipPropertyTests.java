@@ -50,7 +50,8 @@ class MembershipPropertyTests {
 	private static final int PORT = 45892;
 
 	@Property
-	void upAndDownEventsShouldAlternateForEachNode(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
+	void upAndDownEventsShouldAlternateForEachNode(@ForAll("histories") List<Step> history,
+			@ForAll ConnectionMode mode) {
 		Map<NodeName, Boolean> up = new HashMap<>();
 		for (Effect effect : new Run(history, mode, true).effects) {
 			if (effect instanceof Effect.Up change) {
@@ -77,7 +78,8 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void everyEffectShouldBeCausedByMatchingInput(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
+	void everyEffectShouldBeCausedByMatchingInput(@ForAll("histories") List<Step> history,
+			@ForAll ConnectionMode mode) {
 		Run run = new Run(history, mode, false);
 		boolean links = mode == ConnectionMode.DISTRIBUTION;
 		Map<NodeName, Long> probedAt = new HashMap<>();
@@ -126,10 +128,12 @@ class MembershipPropertyTests {
 					assertThat(step.kind()).isIn(Kind.ANNOUNCEMENT, Kind.TICK, Kind.CONNECT_FAILED);
 					NodeName node = effect.member().name();
 					boolean newlyAnnounced = announcedSinceDial.remove(node);
-					assertThat(newlyAnnounced || linked.contains(node)).as("a node is dialled without a new announcement only if it was linked before")
+					assertThat(newlyAnnounced || linked.contains(node))
+						.as("a node is dialled without a new announcement only if it was linked before")
 						.isTrue();
 					if (step.kind() != Kind.ANNOUNCEMENT && step.kind() != Kind.TICK) {
-						assertThat(newlyAnnounced && linked.contains(node)).as("a failed dial is retried immediately only if a previously linked node announced itself again")
+						assertThat(newlyAnnounced && linked.contains(node))
+							.as("a failed dial is retried immediately only if a previously linked node announced itself again")
 							.isTrue();
 					}
 				}

@@ -63,7 +63,8 @@ class MembershipTests {
 		assertThat(state(A)).isEqualTo(NodeState.DISCOVERED);
 		assertThat(this.membership.view().member(A).downCause()).isEqualTo("no announcement for 5000 ms");
 		tickEvery500Until(34_500);
-		assertThat(this.membership.view().member(A)).as("a node stays listed for forget-after from when it went down").isNotNull();
+		assertThat(this.membership.view().member(A)).as("a node stays listed for forget-after from when it went down")
+			.isNotNull();
 		tickEvery500Until(35_000);
 		assertThat(this.membership.view().member(A)).isNull();
 		assertThat(this.effects).hasSize(3);
@@ -118,12 +119,15 @@ class MembershipTests {
 		receiveAnnouncement(B, 0);
 		for (long now = 0; now <= 20_000; now += 500) {
 			this.membership.tick(nanos(now));
-			assertThat(this.membership.nextDeadline()).as("the next deadline is in the future, so the loop does not spin").isGreaterThan(nanos(now));
+			assertThat(this.membership.nextDeadline())
+				.as("the next deadline is in the future, so the loop does not spin")
+				.isGreaterThan(nanos(now));
 		}
 		this.membership.receiverPolled(nanos(20_100));
 		receiveAnnouncement(A, 20_200);
 		this.membership.tick(nanos(20_800));
-		assertThat(this.effects).as("no node is marked down before the queued datagrams can be read").doesNotContain("down b@host SILENT");
+		assertThat(this.effects).as("no node is marked down before the queued datagrams can be read")
+			.doesNotContain("down b@host SILENT");
 		tickEvery500(21_000, 21_500);
 		assertThat(this.effects).contains("down b@host SILENT").doesNotContain("down a@host SILENT");
 	}

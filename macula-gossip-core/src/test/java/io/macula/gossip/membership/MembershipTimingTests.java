@@ -87,7 +87,9 @@ class MembershipTimingTests {
 		this.membership.connectFailed(A, "refused", 1);
 		this.membership.tick(LIMITS.forgetAfter().toNanos());
 		assertThat(connects()).as("only the announcement triggered a dial").isOne();
-		assertThat(this.membership.view().size()).as("the node stays listed because it announced itself after the link closed").isOne();
+		assertThat(this.membership.view().size())
+			.as("the node stays listed because it announced itself after the link closed")
+			.isOne();
 	}
 
 	@Test

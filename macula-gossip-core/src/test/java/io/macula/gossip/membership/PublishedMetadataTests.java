@@ -88,7 +88,8 @@ class PublishedMetadataTests {
 			}
 			many.announcementReceived(A, new InetSocketAddress(ADDRESS, 45892), 0, nanos(now));
 			many.tick(nanos(now));
-			assertThat(this.effects.contains("probe a@host {}")).as("whether the node was probed after %d ms", now).isEqualTo(now >= 5000);
+			assertThat(this.effects.contains("probe a@host {}")).as("whether the node was probed after %d ms", now)
+				.isEqualTo(now >= 5000);
 		}
 		this.effects.clear();
 		many.linkUp(NodeName.of("b@host"), ADDRESS, true, false, nanos(10_000));
@@ -181,7 +182,8 @@ class PublishedMetadataTests {
 		for (int now = 120; now <= 500; now += 190) {
 			fast.tick(nanos(now));
 			fast.probeAnswered(A, nanos(now + 1));
-			assertThat(this.effects.contains("up a@host {}")).as("whether the node is up after %d ms", now).isEqualTo(now == 500);
+			assertThat(this.effects.contains("up a@host {}")).as("whether the node is up after %d ms", now)
+				.isEqualTo(now == 500);
 		}
 	}
 

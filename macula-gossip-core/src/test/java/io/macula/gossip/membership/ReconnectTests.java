@@ -67,7 +67,8 @@ class ReconnectTests {
 		receiveAnnouncement(RESTARTED_SOURCE, dialledAt + 2);
 		assertThat(this.effects).containsExactly("connect a@host");
 		this.membership.connectFailed(A, "it has just started", nanos(dialledAt + 3));
-		assertThat(this.membership.nextDeadline()).as("the back-off restarts from its shortest delay after the node returns")
+		assertThat(this.membership.nextDeadline())
+			.as("the back-off restarts from its shortest delay after the node returns")
 			.isLessThanOrEqualTo(nanos(dialledAt + 3 + 1500));
 	}
 
@@ -123,10 +124,13 @@ class ReconnectTests {
 
 	@Test
 	void whenNodeReturnsRightAfterLastAnnouncementShouldReplyOnce() {
-		assertThat(receiveAnnouncement(OLD_SOURCE, LOST_AT + 1)).as("a late announcement from the old process does not count as a restart")
+		assertThat(receiveAnnouncement(OLD_SOURCE, LOST_AT + 1))
+			.as("a late announcement from the old process does not count as a restart")
 			.isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(receiveAnnouncement(RESTARTED_SOURCE, LOST_AT + 400)).isEqualTo(AnnouncementOutcome.NEWCOMER);
-		assertThat(receiveAnnouncement(RESTARTED_SOURCE, LOST_AT + 450)).as("only the first announcement after the restart gets a reply").isEqualTo(AnnouncementOutcome.KNOWN);
+		assertThat(receiveAnnouncement(RESTARTED_SOURCE, LOST_AT + 450))
+			.as("only the first announcement after the restart gets a reply")
+			.isEqualTo(AnnouncementOutcome.KNOWN);
 	}
 
 	@Test
@@ -159,7 +163,8 @@ class ReconnectTests {
 		receiveAnnouncement(RESTARTED_SOURCE, LOST_AT + 1900);
 		this.membership.tick(nanos(LOST_AT + 1901));
 		assertThat(this.effects).as("no dial starts during the back-off").isEmpty();
-		assertThat(this.membership.nextDeadline()).as("the redial time is rounded up to a multiple of 10 ms").isEqualTo(nanos(LOST_AT + 2510));
+		assertThat(this.membership.nextDeadline()).as("the redial time is rounded up to a multiple of 10 ms")
+			.isEqualTo(nanos(LOST_AT + 2510));
 		this.membership.tick(nanos(LOST_AT + 2510));
 		assertThat(this.effects).containsExactly("connect a@host");
 	}

@@ -48,7 +48,8 @@ class SourceRateLimitTests {
 				assertThat(outcome).isEqualTo(AnnouncementOutcome.CROWDED);
 			}
 		}
-		assertThat(accepted).as("names accepted out of 10,000 that one address announced in a second").isBetween(256, 256 + 63);
+		assertThat(accepted).as("names accepted out of 10,000 that one address announced in a second")
+			.isBetween(256, 256 + 63);
 		assertThat(this.membership.announcementReceived(A, new InetSocketAddress(OTHER_ADDRESS, PORT), 0, nanos(1000)))
 			.as("a new name from another address is not rate-limited")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
@@ -82,7 +83,8 @@ class SourceRateLimitTests {
 				small.connectFailed(name, "nothing listens there", nanos(i / 10));
 			}
 		}
-		assertThat(accepted).as("names accepted out of 10,000 that one address announced in a second").isBetween(100, 100 + 63);
+		assertThat(accepted).as("names accepted out of 10,000 that one address announced in a second")
+			.isBetween(100, 100 + 63);
 	}
 
 	private static long nanos(long millis) {

@@ -223,7 +223,8 @@ class MessageCodecTests {
 				Term message = this.codec.write(value, typed);
 				assertThat(this.codec.read(message, Object.class)).isEqualTo(value);
 				for (Class<?> type : List.of(int.class, Long.class, double.class, LocalDate.class, Quote.class)) {
-					assertThatExceptionOfType(UnreadableMessageException.class).as("a huge number cannot be read as %s", type)
+					assertThatExceptionOfType(UnreadableMessageException.class)
+						.as("a huge number cannot be read as %s", type)
 						.isThrownBy(() -> this.codec.read(message, type));
 				}
 			}

@@ -47,8 +47,11 @@ class MessageSizeTests {
 			assertRefused(limit, () -> messenger.send(B, "length", larger));
 			assertRefused(limit, () -> messenger.send(B, "length", larger, Duration.ofSeconds(10)));
 			assertRefused(limit, () -> messenger.call(B, "length", larger, Integer.class));
-			assertThat(messenger.call(B, "length", new byte[limit - HEADER_BYTES], Integer.class, Duration.ofSeconds(10))
-				.join()).as("a message below the limit is still delivered over the same link").isEqualTo(limit - HEADER_BYTES);
+			assertThat(
+					messenger.call(B, "length", new byte[limit - HEADER_BYTES], Integer.class, Duration.ofSeconds(10))
+						.join())
+				.as("a message below the limit is still delivered over the same link")
+				.isEqualTo(limit - HEADER_BYTES);
 			assertThat(b.getMessageStatistics().dropped()).isZero();
 		}
 	}

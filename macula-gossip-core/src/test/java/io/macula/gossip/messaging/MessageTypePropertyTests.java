@@ -46,7 +46,9 @@ class MessageTypePropertyTests {
 	@Property(tries = 500)
 	void anyValueShouldArriveUnchanged(@ForAll("values") Object value) throws Exception {
 		Object arrived = echo(value);
-		assertThat(SentValues.isSame(arrived, value)).as("the value %s arrives unchanged (received: %s)", value, arrived).isTrue();
+		assertThat(SentValues.isSame(arrived, value))
+			.as("the value %s arrives unchanged (received: %s)", value, arrived)
+			.isTrue();
 	}
 
 	@Provide

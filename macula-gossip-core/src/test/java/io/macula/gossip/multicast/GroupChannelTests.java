@@ -136,7 +136,8 @@ class GroupChannelTests {
 				throw new AssertionError("Received a datagram before the interface was activated");
 			});
 			channel.activate();
-			assertThat(receive(channel).text()).as("a datagram that arrived before activation is delivered afterwards").isEqualTo("hello");
+			assertThat(receive(channel).text()).as("a datagram that arrived before activation is delivered afterwards")
+				.isEqualTo("hello");
 			assertThat(channel.interfaces()).hasSize(1);
 		}
 	}

@@ -60,7 +60,8 @@ class InterfaceChannelsTests {
 		assertThat(this.channels.inUse()).as("a removed interface is taken out of use immediately").isEmpty();
 		assertThatExceptionOfType(ClosedChannelException.class).isThrownBy(() -> before.send(new byte[1]));
 		assertThat(this.channels.origin(before.localAddress())).isEqualTo(Origin.OTHER);
-		assertThat(this.recentAddresses.contains(before.localAddress())).as("the closed socket's address is remembered, because its last announcement may still loop back")
+		assertThat(this.recentAddresses.contains(before.localAddress()))
+			.as("the closed socket's address is remembered, because its last announcement may still loop back")
 			.isTrue();
 		assertThat(prepareAndActivate(this.loopback).problems()).isEmpty();
 		assertThat(this.channels.inUse()).doesNotContain(before).hasSize(1);
@@ -90,7 +91,8 @@ class InterfaceChannelsTests {
 			.containsExactly(0L, 500L, 1500L, 3500L, 7500L, 15500L, 31500L, 61500L, 91500L);
 		this.broken = false;
 		this.now = Duration.ofSeconds(122).toNanos();
-		assertThat(prepareAndActivate(this.loopback)).isEqualTo(new InterfaceBindings(List.of(this.loopback), List.of()));
+		assertThat(prepareAndActivate(this.loopback))
+			.isEqualTo(new InterfaceBindings(List.of(this.loopback), List.of()));
 	}
 
 	@Test

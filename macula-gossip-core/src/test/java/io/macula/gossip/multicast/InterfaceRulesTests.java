@@ -121,9 +121,8 @@ class InterfaceRulesTests {
 		assertThat(selector.isLan(original)).isTrue();
 		assertThat(selector.automatic(address("10.0.0.6"), false).interfaces()).containsExactly(original);
 		LocalInterface renumbered = lan("eth0", false, false, true, "192.168.1.18");
-		assertThat(rules(GROUP, List.of(WLAN0, renumbered), List.of(fallback), original).automatic(null, false).interfaces())
-			.extracting(InterfaceBinding::address)
-			.containsExactly(address("192.168.1.18"));
+		assertThat(rules(GROUP, List.of(WLAN0, renumbered), List.of(fallback), original).automatic(null, false)
+			.interfaces()).extracting(InterfaceBinding::address).containsExactly(address("192.168.1.18"));
 	}
 
 	/**
@@ -135,13 +134,16 @@ class InterfaceRulesTests {
 		InterfaceBinding original = automatic(null, ETH0);
 		InterfaceBinding fallback = automatic(null, WLAN0);
 		LocalInterface linkLocalOnly = lan("eth0", false, false, true, "169.254.7.7");
-		assertThat(rules(GROUP, List.of(linkLocalOnly, WLAN0), List.of(fallback), original).automatic(null, false).interfaces())
-			.containsExactly(fallback);
-		assertThat(rules(GROUP, List.of(linkLocalOnly), List.of(fallback), original).automatic(null, false).interfaces())
+		assertThat(rules(GROUP, List.of(linkLocalOnly, WLAN0), List.of(fallback), original).automatic(null, false)
+			.interfaces()).containsExactly(fallback);
+		assertThat(
+				rules(GROUP, List.of(linkLocalOnly), List.of(fallback), original).automatic(null, false).interfaces())
 			.extracting(InterfaceBinding::address)
 			.containsExactly(address("169.254.7.7"));
 		InterfaceBinding linkLocalBinding = automatic(null, linkLocalOnly);
-		assertThat(rules(GROUP, List.of(linkLocalOnly, WLAN0), List.of(linkLocalBinding), original).automatic(null, false).interfaces())
+		assertThat(
+				rules(GROUP, List.of(linkLocalOnly, WLAN0), List.of(linkLocalBinding), original).automatic(null, false)
+					.interfaces())
 			.extracting(InterfaceBinding::name)
 			.containsExactly("wlan0");
 		assertThat(automatic(null, linkLocalOnly, WLAN0).name()).isEqualTo("wlan0");

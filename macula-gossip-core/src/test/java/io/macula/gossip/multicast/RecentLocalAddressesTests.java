@@ -23,7 +23,9 @@ class RecentLocalAddressesTests {
 		this.addresses.add(source(2));
 		assertThat(this.addresses.contains(source(1))).isTrue();
 		this.now = Duration.ofSeconds(31).toNanos();
-		assertThat(this.addresses.contains(source(1))).as("an address expires after 30 s, because another socket may reuse its port").isFalse();
+		assertThat(this.addresses.contains(source(1)))
+			.as("an address expires after 30 s, because another socket may reuse its port")
+			.isFalse();
 		assertThat(this.addresses.contains(source(2))).isTrue();
 		assertThat(this.addresses.contains(source(3))).isFalse();
 	}

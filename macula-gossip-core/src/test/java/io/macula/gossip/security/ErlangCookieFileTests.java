@@ -75,7 +75,8 @@ class ErlangCookieFileTests {
 			this.script.link(this.script.portOf("victim"), EVIL, "from-file").close();
 			assertDialsUseOnlyTheOpenClusterCookie(server);
 		}
-		assertThat(this.victim.seen(EVIL)).as("events for the peer that linked with the cookie from the file").contains("up " + EVIL);
+		assertThat(this.victim.seen(EVIL)).as("events for the peer that linked with the cookie from the file")
+			.contains("up " + EVIL);
 	}
 
 	private void assertDialsUseOnlyTheOpenClusterCookie(ServerSocket server) throws IOException {

@@ -88,7 +88,8 @@ class KeyRollOutTests {
 			.atMost(Duration.ofSeconds(20))
 			.pollInterval(Duration.ofMillis(20))
 			.untilAsserted(() -> assertThat(this.nodes)
-				.allSatisfy((node) -> assertThat(node.getConnected()).as("nodes connected to %s", node.getNodeName()).hasSize(3)));
+				.allSatisfy((node) -> assertThat(node.getConnected()).as("nodes connected to %s", node.getNodeName())
+					.hasSize(3)));
 		this.nodes.forEach(GossipClusterService::stop);
 		this.nodes.clear();
 	}

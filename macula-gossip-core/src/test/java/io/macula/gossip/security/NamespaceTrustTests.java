@@ -95,7 +95,8 @@ class NamespaceTrustTests {
 	@Test
 	void epmdShouldRegisterOnlyLocalPrograms() {
 		awaitErrors("open");
-		assertThat(lan.run("exec", 2, "bash", "-c", REGISTER)).as("EPMD's response to a registration from another host").isBlank();
+		assertThat(lan.run("exec", 2, "bash", "-c", REGISTER)).as("EPMD's response to a registration from another host")
+			.isBlank();
 		assertThat(lan.run("exec", 1, "bash", "-c", REGISTER)).isEqualToIgnoringWhitespace("76 00");
 	}
 
@@ -114,8 +115,10 @@ class NamespaceTrustTests {
 		assertThat(names(2, "10.77.0.1", 4369)).contains("name victim at port ");
 		assertThat(names(2, "10.78.0.1", 4369)).as("EPMD's response on an unselected interface").isEmpty();
 		assertThat(beginHandshake("10.77.0", port("victim", 4369))).isEqualTo("sok");
-		assertThat(beginHandshake("10.78.0", port("victim", 4369))).as("handshake response on an unselected interface").isEmpty();
-		assertThat(names(1, "10.78.0.1", 4369)).as("EPMD's response to a local client on an unselected interface").contains("name victim at port ");
+		assertThat(beginHandshake("10.78.0", port("victim", 4369))).as("handshake response on an unselected interface")
+			.isEmpty();
+		assertThat(names(1, "10.78.0.1", 4369)).as("EPMD's response to a local client on an unselected interface")
+			.contains("name victim at port ");
 		Awaitility.await("the refused connection is logged")
 			.until(() -> victim.log(),
 					(log) -> log.stream()

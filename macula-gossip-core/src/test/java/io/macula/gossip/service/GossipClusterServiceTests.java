@@ -172,7 +172,8 @@ class GossipClusterServiceTests {
 	void whenSecretIsSetShouldDiscoverOnlyNodesThatHaveIt() {
 		GossipClusterService member = this.cluster.node("member@127.0.0.1", (builder) -> builder.secret("right"));
 		GossipClusterService sameSecret = this.cluster.node("friend@127.0.0.1", (builder) -> builder.secret("right"));
-		GossipClusterService wrongSecret = this.cluster.node("stranger@127.0.0.1", (builder) -> builder.secret("wrong"));
+		GossipClusterService wrongSecret = this.cluster.node("stranger@127.0.0.1",
+				(builder) -> builder.secret("wrong"));
 		List.of(member, sameSecret, wrongSecret, this.a).forEach(GossipClusterService::start);
 		await()
 			.until(() -> !member.getConnected().isEmpty() && member.getAnnouncementCount(AnnouncementResult.FORGED) > 3
@@ -198,7 +199,9 @@ class GossipClusterServiceTests {
 			assertThat(service.explain(service.getNodeName())).last()
 				.asString()
 				.contains("also announced from 127.0.0.1", "macula.gossip.node-name");
-			assertThat(service.getStatus().problems()).as("a name conflict is not a health problem, because any host can forge one").isEmpty();
+			assertThat(service.getStatus().problems())
+				.as("a name conflict is not a health problem, because any host can forge one")
+				.isEmpty();
 		}
 	}
 

@@ -32,12 +32,14 @@ class ClusterSimulationTests {
 		cluster.network().duplication(0.05);
 		cluster.network().loss(0.10);
 		cluster.runUntil(3_000);
-		assertThat(cluster.view().average().orElseThrow()).as("average number of peers that a node sees as up after three seconds")
+		assertThat(cluster.view().average().orElseThrow())
+			.as("average number of peers that a node sees as up after three seconds")
 			.isGreaterThan(0.99 * (NODES - 1));
 
 		cluster.network().loss(0);
 		cluster.runUntil(7_000);
-		assertThat(cluster.view()).as("every node sees all peers as up once packet loss ends").allMatch((seen) -> seen == NODES - 1);
+		assertThat(cluster.view()).as("every node sees all peers as up once packet loss ends")
+			.allMatch((seen) -> seen == NODES - 1);
 		assertThat(cluster.nodes().stream().mapToInt(SimulatedNode::announcements).max().orElseThrow())
 			.as("highest number of announcements that one node sent in seven seconds")
 			.isLessThan(40);

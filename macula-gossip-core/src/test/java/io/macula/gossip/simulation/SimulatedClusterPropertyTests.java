@@ -61,11 +61,14 @@ class SimulatedClusterPropertyTests {
 		cluster.network().heal();
 		// Wait for the longest possible pause to end
 		cluster.run(12_000);
-		assertThat(within(cluster, RELINK_TIME, cluster::hasConverged)).as("the cluster converges after these faults:\n%s", chaos).isTrue();
+		assertThat(within(cluster, RELINK_TIME, cluster::hasConverged))
+			.as("the cluster converges after these faults:\n%s", chaos)
+			.isTrue();
 		cluster.run(DETECTION_TIME);
 		assertThat(cluster.hasConverged()).as("the cluster stays converged after these faults:\n%s", chaos).isTrue();
 		assertThat(cluster.alternationErrors()).as("out-of-sequence events after these faults:\n%s", chaos).isZero();
-		assertThat(cluster.areLinksConsistent()).as("both ends agree on every link after these faults:\n%s", chaos).isTrue();
+		assertThat(cluster.areLinksConsistent()).as("both ends agree on every link after these faults:\n%s", chaos)
+			.isTrue();
 	}
 
 	/**
@@ -161,8 +164,8 @@ class SimulatedClusterPropertyTests {
 		cluster.run(1);
 		cluster.restart(restarted);
 		assertThat(within(cluster, 2 * INTERVAL, cluster::hasConverged)).isTrue();
-		assertThat(cluster.nodes())
-			.allMatch((node) -> node == cluster.nodes().get(restarted) || node.downs() == 1 && node.up().get(restarted));
+		assertThat(cluster.nodes()).allMatch(
+				(node) -> node == cluster.nodes().get(restarted) || node.downs() == 1 && node.up().get(restarted));
 	}
 
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)

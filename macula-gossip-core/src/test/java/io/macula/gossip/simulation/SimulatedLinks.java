@@ -149,7 +149,8 @@ final class SimulatedLinks {
 		}
 		if (old != null) {
 			here.accepting.put(from, dial);
-			PendingReplacement replacement = new PendingReplacement(here, old, dial, this.timeline.now() + PROBE_TIMEOUT);
+			PendingReplacement replacement = new PendingReplacement(here, old, dial,
+					this.timeline.now() + PROBE_TIMEOUT);
 			send(old, here.index, () -> send(old, from, () -> replacement.answered = true));
 			settle(replacement);
 		}

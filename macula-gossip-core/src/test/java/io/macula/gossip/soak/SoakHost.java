@@ -179,7 +179,8 @@ final class SoakHost implements AutoCloseable {
 				this.up.computeIfAbsent(words[2], (name) -> new TreeSet<>()).add(words[4]);
 			}
 			case "down" -> {
-				recordEvent(words[2], at, words[4], "down " + String.join(" ", List.of(words).subList(5, words.length)));
+				recordEvent(words[2], at, words[4],
+						"down " + String.join(" ", List.of(words).subList(5, words.length)));
 				this.up.computeIfAbsent(words[2], (name) -> new TreeSet<>()).remove(words[4]);
 			}
 			case "held-up" -> this.stalls.put(at, Long.parseLong(words[4]));

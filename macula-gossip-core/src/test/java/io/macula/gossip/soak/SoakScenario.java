@@ -198,7 +198,8 @@ final class SoakScenario implements AutoCloseable {
 			.filter((seen) -> seen.at() > limit && seen.at() > limit + this.load.busyMillis(since, seen.at()))
 			.toList();
 		List<SoakHost.Seen> unexcused = late.stream()
-			.filter((seen) -> seen.at() > limit + stallAllowance(seen.observer(), since) + stallAllowance(seen.subject(), since))
+			.filter((seen) -> seen.at() > limit + stallAllowance(seen.observer(), since)
+					+ stallAllowance(seen.subject(), since))
 			.toList();
 		long last = all.stream().mapToLong((seen) -> seen.at() - since).max().orElse(0);
 		this.times.computeIfAbsent(change, (key) -> new ArrayList<>()).add(last);
@@ -207,7 +208,9 @@ final class SoakScenario implements AutoCloseable {
 		}
 		else {
 			this.lateDueToStalls += late.size();
-			assertThat(unexcused).as("%s: late events (the last came after %d ms, and the limit is %d ms)", change, last, limit - since).isEmpty();
+			assertThat(unexcused)
+				.as("%s: late events (the last came after %d ms, and the limit is %d ms)", change, last, limit - since)
+				.isEmpty();
 		}
 	}
 
@@ -261,7 +264,8 @@ final class SoakScenario implements AutoCloseable {
 
 	private void awaitExpectedMembership(String change, Duration timeout) {
 		try {
-			await("all nodes have the expected membership after: " + change, timeout, () -> this.hosts.stream().allMatch(this::hasExpectedMembership));
+			await("all nodes have the expected membership after: " + change, timeout,
+					() -> this.hosts.stream().allMatch(this::hasExpectedMembership));
 		}
 		catch (ConditionTimeoutException ex) {
 			throw new AssertionError("%s: hosts whose membership is still wrong after %s: %s".formatted(change, timeout,

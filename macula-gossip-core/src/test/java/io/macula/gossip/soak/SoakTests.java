@@ -136,8 +136,10 @@ class SoakTests {
 		assertThat(this.scenario.falseDowns()).isZero();
 		assertThat(this.scenario.lateUnderLoss()).isLessThanOrEqualTo(this.scenario.maxLateUnderLoss());
 		assertThat(after.heap() - before.heap()).as("heap growth during the run, in bytes").isLessThan(MAX_HEAP_GROWTH);
-		assertThat(after.threads()).as("threads after the run").isLessThanOrEqualTo(before.threads() + MAX_EXTRA_THREADS);
-		assertThat(after.descriptors()).as("file descriptors after the run").isLessThanOrEqualTo(before.descriptors() + 8);
+		assertThat(after.threads()).as("threads after the run")
+			.isLessThanOrEqualTo(before.threads() + MAX_EXTRA_THREADS);
+		assertThat(after.descriptors()).as("file descriptors after the run")
+			.isLessThanOrEqualTo(before.descriptors() + 8);
 	}
 
 	private void inject(Change change) throws Exception {
@@ -195,7 +197,8 @@ class SoakTests {
 		SoakHost victim = randomHost();
 		long began = HostCluster.now();
 		victim.restart();
-		SoakScenario.await("the restarted process's nodes stop", () -> victim.seen().stream().anyMatch(SoakHost.Seen::isDown));
+		SoakScenario.await("the restarted process's nodes stop",
+				() -> victim.seen().stream().anyMatch(SoakHost.Seen::isDown));
 		this.scenario.settle("the nodes of a process stopped and started", began, STARTED.multipliedBy(NODES_EACH));
 		expect("restart", about(victim));
 	}

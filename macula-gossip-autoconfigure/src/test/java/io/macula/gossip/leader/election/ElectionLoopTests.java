@@ -145,7 +145,8 @@ class ElectionLoopTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true,keep-alive,never been ready", "false,never been ready,keep-alive" })
-	void whenStoppedBeforeStartUpTaskRanShouldLogAdviceThatDependsOnReadiness(boolean wasReady, String advice, String other) {
+	void whenStoppedBeforeStartUpTaskRanShouldLogAdviceThatDependsOnReadiness(boolean wasReady, String advice,
+			String other) {
 		start(1);
 		given(this.cluster.hasBeenReady()).willReturn(wasReady);
 		this.loop.decide();

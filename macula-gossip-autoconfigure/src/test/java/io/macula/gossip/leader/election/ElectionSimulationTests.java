@@ -437,7 +437,9 @@ class ElectionSimulationTests {
 		cluster.nodes().stream().collect(Collectors.groupingBy((node) -> node.side)).values().forEach((side) -> {
 			List<SimulatedElection.Node> leaders = cluster.leaders().stream().filter(side::contains).toList();
 			boolean expected = side.size() >= minimum && side.stream().anyMatch((node) -> node.ready);
-			assertThat(leaders).as("leaders in the partition %s", side).hasSize(expected ? 1 : 0).allMatch((leader) -> leader.ready);
+			assertThat(leaders).as("leaders in the partition %s", side)
+				.hasSize(expected ? 1 : 0)
+				.allMatch((leader) -> leader.ready);
 			assertThat(side).extracting(cluster::leaderAt).containsOnly(expected ? leaders.get(0).name() : null);
 		});
 	}

@@ -104,7 +104,8 @@ final class JobHistory {
 	private void checkPair(SimulatedInstance.Run first, SimulatedInstance.Run second) {
 		SimulatedJob job = first.job;
 		boolean local = first.instance == second.instance;
-		require(!local || job.kind() != SimulatedJob.Kind.START_UP, "A start-up task ran twice on one instance: %s and %s", first, second);
+		require(!local || job.kind() != SimulatedJob.Kind.START_UP,
+				"A start-up task ran twice on one instance: %s and %s", first, second);
 		if (!local && !isFaultFree(first.begin, second.begin)) {
 			return;
 		}

@@ -47,7 +47,9 @@ class NodeDownSimulationTests {
 			assertThat(all).as("nodes for which the listener ran, with seed %d", seed)
 				.flatMap((instance) -> instance.released)
 				.containsExactlyInAnyOrderElementsOf(gone);
-			assertThat(all).as("logged messages, with seed %d", seed).flatMap((instance) -> instance.node.log).isEmpty();
+			assertThat(all).as("logged messages, with seed %d", seed)
+				.flatMap((instance) -> instance.node.log)
+				.isEmpty();
 		}
 	}
 

@@ -58,7 +58,8 @@ final class SimulatedApplication {
 		for (int i = 0; i < 1200 && !condition.getAsBoolean(); i++) {
 			run(500);
 		}
-		assertThat(condition.getAsBoolean()).as("the awaited cluster state is reached within ten simulated minutes").isTrue();
+		assertThat(condition.getAsBoolean()).as("the awaited cluster state is reached within ten simulated minutes")
+			.isTrue();
 	}
 
 }

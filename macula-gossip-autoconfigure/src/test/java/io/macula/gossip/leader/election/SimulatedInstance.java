@@ -75,7 +75,8 @@ final class SimulatedInstance {
 
 	void nodeDown(NodeName name) {
 		Runnable run = () -> {
-			assertThat(this.node.isLeader() && !this.node.isLinked(name)).as("%s is the leader and has no link to %s when its node-down listener runs", this.node, name)
+			assertThat(this.node.isLeader() && !this.node.isLinked(name))
+				.as("%s is the leader and has no link to %s when its node-down listener runs", this.node, name)
 				.isTrue();
 			this.released.add(name);
 			this.rules.end(this.listener, Caller.CLUSTER);

@@ -41,7 +41,8 @@ class CachedListingTests {
 		assertThat(held).hasSize(CachedListing.MAX_BYTES_PER_PERIOD / LENGTH);
 		this.now += CachedListing.PERIOD.toNanos();
 		assertThat(held.add(this.listing.get())).as("the listing is rebuilt in the next period").isTrue();
-		assertThat(this.listing.get()).as("the most recently built listing is returned").isSameAs(this.written.get(this.written.size() - 1));
+		assertThat(this.listing.get()).as("the most recently built listing is returned")
+			.isSameAs(this.written.get(this.written.size() - 1));
 	}
 
 	private byte[] write() {

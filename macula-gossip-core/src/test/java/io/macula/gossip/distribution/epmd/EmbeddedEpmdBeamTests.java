@@ -56,7 +56,8 @@ class EmbeddedEpmdBeamTests {
 			assertThat(b.eval("lists:sort([N || {N, _} <- element(2, erl_epmd:names({127,0,0,1}))])"))
 				.isEqualTo("[\"a\",\"b\"]");
 		}
-		Awaitility.await("both stopped BEAM nodes are unregistered").until(() -> EpmdNames.at(this.epmd.getPort()).isEmpty());
+		Awaitility.await("both stopped BEAM nodes are unregistered")
+			.until(() -> EpmdNames.at(this.epmd.getPort()).isEmpty());
 	}
 
 	@Test
@@ -74,7 +75,8 @@ class EmbeddedEpmdBeamTests {
 		try (BeamNode a = beam("-name", "a@127.0.0.1", "-start_epmd", "false")) {
 			first = a.eval("erlang:system_info(creation)");
 		}
-		Awaitility.await("the stopped BEAM node is unregistered").until(() -> EpmdNames.at(this.epmd.getPort()).isEmpty());
+		Awaitility.await("the stopped BEAM node is unregistered")
+			.until(() -> EpmdNames.at(this.epmd.getPort()).isEmpty());
 		try (BeamNode a = beam("-name", "a@127.0.0.1", "-start_epmd", "false")) {
 			assertThat(Long.parseLong(a.eval("erlang:system_info(creation)"))).isEqualTo(Long.parseLong(first) + 1);
 		}

@@ -54,7 +54,8 @@ class EmbeddedEpmdTests {
 			assertThat(this.client.lookUp("b")).isEmpty();
 			assertThat(EpmdNames.at(this.epmd.getPort())).hasToString("{a=4321}");
 		}
-		Awaitility.await("the name is unregistered after its connection closes").until(() -> this.client.lookUp("a").isEmpty());
+		Awaitility.await("the name is unregistered after its connection closes")
+			.until(() -> this.client.lookUp("a").isEmpty());
 		assertThat(EpmdNames.at(this.epmd.getPort())).isEmpty();
 	}
 
@@ -103,7 +104,9 @@ class EmbeddedEpmdTests {
 				RawConnection connection = new RawConnection(this.epmd.getPort())) {
 			for (String part : new String[] { "00", "02", "7a" }) {
 				connection.send(part);
-				assertThat(EpmdNames.at(this.epmd.getPort())).as("other clients are served while a request is incomplete").hasSize(1);
+				assertThat(EpmdNames.at(this.epmd.getPort()))
+					.as("other clients are served while a request is incomplete")
+					.hasSize(1);
 			}
 			assertThat(connection.send("61").readToEnd()).startsWith("7700" + "0001");
 			assertThat(registration.creation()).isPositive();

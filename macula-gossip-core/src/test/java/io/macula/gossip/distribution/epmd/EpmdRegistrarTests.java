@@ -55,13 +55,15 @@ class EpmdRegistrarTests {
 
 	@Test
 	void whenEpmdIsRunningShouldRegisterWithIt() throws Exception {
-		closeAfterTest(EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
+		closeAfterTest(
+				EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
 		EpmdRegistrar registrar = start("a", this.settings);
 		assertThat(this.listener.next()).startsWith("registered ");
 		assertThat(registrar.isEmbedded()).isFalse();
 		assertThat(EpmdNames.at(this.settings.port())).containsOnlyKeys("a");
 		registrar.close();
-		Awaitility.await("node 'a' is unregistered from EPMD").until(() -> EpmdNames.at(this.settings.port()).isEmpty());
+		Awaitility.await("node 'a' is unregistered from EPMD")
+			.until(() -> EpmdNames.at(this.settings.port()).isEmpty());
 		assertThat(this.listener.isEmpty()).isTrue();
 	}
 
@@ -83,7 +85,8 @@ class EpmdRegistrarTests {
 		assertThat(this.listener.next())
 			.startsWith("failed: Cannot reach EPMD at 127.0.0.1:" + this.settings.port() + ": Connection refused");
 		this.clock.nextPause();
-		closeAfterTest(EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
+		closeAfterTest(
+				EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
 		this.clock.step();
 		assertThat(this.listener.next()).startsWith("registered ");
 		assertThat(registrar.isEmbedded()).isFalse();
@@ -91,7 +94,8 @@ class EpmdRegistrarTests {
 
 	@Test
 	void whenNameIsTakenShouldReportItOnceAndBackOff() throws Exception {
-		closeAfterTest(EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
+		closeAfterTest(
+				EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
 		EpmdRegistration holder = this.client.register(new EpmdNode("a", 2, false));
 		start("a", this.settings);
 		assertThat(this.listener.next()).startsWith("refused: ")
@@ -109,7 +113,8 @@ class EpmdRegistrarTests {
 		assertThat(pauses.subList(7, 12)).doesNotHaveDuplicates();
 		assertThat(this.listener.isEmpty()).as("a repeated failure is reported only once").isTrue();
 		holder.close();
-		Awaitility.await("the previous owner of the name 'a' is unregistered").until(() -> EpmdNames.at(this.settings.port()).isEmpty());
+		Awaitility.await("the previous owner of the name 'a' is unregistered")
+			.until(() -> EpmdNames.at(this.settings.port()).isEmpty());
 		this.clock.step();
 		assertThat(this.listener.next()).startsWith("registered ");
 	}
@@ -164,7 +169,8 @@ class EpmdRegistrarTests {
 		for (int i = 0; i < 20; i++) {
 			registrars.add(startInRealTime("n" + i));
 		}
-		Awaitility.await("all 20 nodes are registered with the first EPMD").until(() -> EpmdNames.at(this.settings.port()).size() == 20);
+		Awaitility.await("all 20 nodes are registered with the first EPMD")
+			.until(() -> EpmdNames.at(this.settings.port()).size() == 20);
 		first.close();
 		long start = System.nanoTime();
 		Awaitility.await("all 20 nodes are registered with the replacement EPMD")
@@ -256,8 +262,8 @@ class EpmdRegistrarTests {
 	}
 
 	private EpmdRegistrar registrar(String name, EpmdSettings settings) {
-		return closeAfterTest(new EpmdRegistrar(new EpmdNode(name, 1, false), settings, EpmdRegistrarTests::thread, this.listener,
-				this.clock, new Random(42)));
+		return closeAfterTest(new EpmdRegistrar(new EpmdNode(name, 1, false), settings, EpmdRegistrarTests::thread,
+				this.listener, this.clock, new Random(42)));
 	}
 
 	private EpmdRegistrar startInRealTime(String name) {

@@ -74,7 +74,8 @@ abstract class EpmdSuite {
 			assertThat(EpmdNames.at(port())).containsOnlyKeys("foobar6");
 			assertThat(EpmdNames.at("::1", port())).containsOnlyKeys("foobar6");
 		}
-		Awaitility.await("the IPv6 node is unregistered after it disconnects").until(() -> EpmdNames.at(port()).isEmpty());
+		Awaitility.await("the IPv6 node is unregistered after it disconnects")
+			.until(() -> EpmdNames.at(port()).isEmpty());
 	}
 
 	/**
@@ -116,7 +117,8 @@ abstract class EpmdSuite {
 			for (RawConnection node : nodes) {
 				node.close();
 			}
-			Awaitility.await("all 1000 nodes are unregistered after they disconnect").until(() -> EpmdNames.at(port()).isEmpty());
+			Awaitility.await("all 1000 nodes are unregistered after they disconnect")
+				.until(() -> EpmdNames.at(port()).isEmpty());
 		}
 	}
 

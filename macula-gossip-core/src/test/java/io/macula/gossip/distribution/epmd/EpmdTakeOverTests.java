@@ -59,7 +59,8 @@ class EpmdTakeOverTests {
 			try (BeamNode newcomer = BeamNode.start(this.settings.port(), "-name", "newcomer@127.0.0.1", "-start_epmd",
 					"false")) {
 				assertThat(newcomer.eval("erl_epmd:port_please(\"second\", {127,0,0,1})")).isEqualTo("{port,1,6}");
-				Awaitility.await("the BEAM node registers with the replacement EPMD").until(() -> this.client.lookUp("beam").isPresent());
+				Awaitility.await("the BEAM node registers with the replacement EPMD")
+					.until(() -> this.client.lookUp("beam").isPresent());
 				assertThat(newcomer.eval("net_adm:ping('beam@127.0.0.1')")).isEqualTo("pong");
 				assertThat(beam.eval("erlang:system_info(creation)")).isEqualTo(creation);
 			}

@@ -96,8 +96,11 @@ class HostileEpmdClientTests {
 			connect().send("00");
 			assertThat(EpmdNames.at(this.epmd.getPort())).hasSize(1);
 		}
-		assertThat(this.connections.get(0).readToEnd()).as("the oldest pending connection is closed to make room").isEmpty();
-		assertThat(this.connections.get(99).send("016e").readToEnd()).as("the newest pending connection can complete its request").startsWith("0000");
+		assertThat(this.connections.get(0).readToEnd()).as("the oldest pending connection is closed to make room")
+			.isEmpty();
+		assertThat(this.connections.get(99).send("016e").readToEnd())
+			.as("the newest pending connection can complete its request")
+			.startsWith("0000");
 	}
 
 	@Test

@@ -101,7 +101,8 @@ class NodePortsTests {
 					.isThrownBy(() -> ports.find(other, "a", since, () -> false));
 			}
 			ports.find(HOST, "a", since, () -> false);
-			assertThat(requests(epmd, 2)).as("an evicted host gets a single look-up again, not a list request").containsExactly("7a61", "7a61");
+			assertThat(requests(epmd, 2)).as("an evicted host gets a single look-up again, not a list request")
+				.containsExactly("7a61", "7a61");
 		}
 	}
 

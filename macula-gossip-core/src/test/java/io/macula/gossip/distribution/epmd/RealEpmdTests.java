@@ -45,7 +45,8 @@ class RealEpmdTests {
 				.isEqualTo("{\"jvm\",4321}");
 			assertThat(beam.eval("erl_epmd:port_please(\"jvm\", {127,0,0,1})")).isEqualTo("{port,4321,6}");
 			registration.close();
-			Awaitility.await("node 'jvm' is unregistered after its registration closes").until(() -> this.client.lookUp("jvm").isEmpty());
+			Awaitility.await("node 'jvm' is unregistered after its registration closes")
+				.until(() -> this.client.lookUp("jvm").isEmpty());
 			epmd.kill();
 		}
 	}
@@ -64,7 +65,8 @@ class RealEpmdTests {
 				.isThrownBy(() -> this.client.register(new EpmdNode("beam", 4321, false)))
 				.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(Reason.REFUSED));
 			beam.kill();
-			Awaitility.await("node 'beam' is unregistered after it is killed").until(() -> this.client.lookUp("beam").isEmpty());
+			Awaitility.await("node 'beam' is unregistered after it is killed")
+				.until(() -> this.client.lookUp("beam").isEmpty());
 			this.client.register(new EpmdNode("beam", 4321, true)).close();
 			epmd.kill();
 		}

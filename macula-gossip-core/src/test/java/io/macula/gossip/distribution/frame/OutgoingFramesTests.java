@@ -50,7 +50,8 @@ class OutgoingFramesTests {
 		assertThat(this.frames.offer(new byte[10])).isTrue();
 		assertThat(this.frames.offer(new byte[1])).isFalse();
 		byte[] taken = this.frames.poll();
-		assertThat(this.frames.offer(new byte[1])).as("a polled frame counts against the limit until it is written").isFalse();
+		assertThat(this.frames.offer(new byte[1])).as("a polled frame counts against the limit until it is written")
+			.isFalse();
 		this.frames.written(taken);
 		assertThat(this.frames.offer(new byte[10])).isTrue();
 	}
@@ -83,7 +84,8 @@ class OutgoingFramesTests {
 			assertThat(frames.offer(new byte[] { i })).isTrue();
 		}
 		assertThat(frames.offerReply(new byte[] { 8 })).isTrue();
-		assertThat(frames.offerReply(new byte[] { 9 })).as("replies may exceed the frame limit by only one eighth").isFalse();
+		assertThat(frames.offerReply(new byte[] { 9 })).as("replies may exceed the frame limit by only one eighth")
+			.isFalse();
 		assertThat(frames.offer(new byte[1])).isFalse();
 		for (byte i = 0; i < 9; i++) {
 			assertThat(frames.poll()).containsExactly(i);
@@ -211,7 +213,8 @@ class OutgoingFramesTests {
 		for (int i = 0; i < links; i++) {
 			last = new OutgoingFrames(10, 64 * 1024 * 1024, this.memory.account(), control.account());
 			int accepted = fillWithControl(last, new byte[1024 - FRAME]);
-			assertThat(accepted).as("each link can queue its own allowance of control frames").isGreaterThanOrEqualTo(16);
+			assertThat(accepted).as("each link can queue its own allowance of control frames")
+				.isGreaterThanOrEqualTo(16);
 			held += 1024L * accepted;
 		}
 		assertThat(held).isBetween(1024 * 1000L + links * 16 * 1024L, 1024 * 1024L + links * 16 * 1024L);
@@ -219,7 +222,9 @@ class OutgoingFramesTests {
 		for (int i = 0; i < 16; i++) {
 			last.written(last.poll());
 		}
-		assertThat(fillWithControl(last, new byte[1024 - FRAME])).as("written control frames free the link's own allowance").isEqualTo(16);
+		assertThat(fillWithControl(last, new byte[1024 - FRAME]))
+			.as("written control frames free the link's own allowance")
+			.isEqualTo(16);
 	}
 
 	@Test

@@ -193,7 +193,8 @@ class HostileHandshakeTests {
 		else {
 			peer.writeRaw(HexFormat.of().formatHex(noise)).close();
 		}
-		assertThatExceptionOfType(Exception.class).as("random bytes fail the handshake with HandshakeException (seed %d)", SEED)
+		assertThatExceptionOfType(Exception.class)
+			.as("random bytes fail the handshake with HandshakeException (seed %d)", SEED)
 			.isThrownBy(() -> handshake.get(20, TimeUnit.SECONDS))
 			.withCauseInstanceOf(HandshakeException.class);
 		assertThat(this.admission.claims()).hasValue(0);

@@ -26,7 +26,8 @@ class ConnectionTests {
 				Connection connection = Connection.accepted(server.accept(), null, LinkEncryption.NONE)) {
 			assertThat(connection.hasLostLocalAddress()).isFalse();
 			connection.shutdownOutput();
-			assertThat(connection.isClosed()).as("the connection stays open for reading after its output is shut down").isFalse();
+			assertThat(connection.isClosed()).as("the connection stays open for reading after its output is shut down")
+				.isFalse();
 			assertThat(client.getInputStream().read()).isEqualTo(-1);
 		}
 	}

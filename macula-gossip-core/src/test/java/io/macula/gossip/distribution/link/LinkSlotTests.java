@@ -90,7 +90,8 @@ class LinkSlotTests {
 		assertThat(this.slot.registerIncoming(new IncomingHandshake(LESSER.name()), SELF, TimeUnit.SECONDS.toNanos(1)))
 			.isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
 		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_JAVA, SELF)).isTrue();
-		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER, SELF)).as("the dial does not wait for a BEAM peer, which has abandoned its own connection")
+		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER, SELF))
+			.as("the dial does not wait for a BEAM peer, which has abandoned its own connection")
 			.isFalse();
 		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_JAVA, NodeName.of("A@host"))).isFalse();
 	}

@@ -93,7 +93,8 @@ class LinkTableTests {
 		this.clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(501));
 		IncomingHandshake incoming = new IncomingHandshake(LESSER);
 		assertThat(this.table.registerIncoming(incoming)).isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
-		assertThat(dial.isCancelled()).as("the dial continues until the incoming connection becomes the link").isFalse();
+		assertThat(dial.isCancelled()).as("the dial continues until the incoming connection becomes the link")
+			.isFalse();
 		Link link = link(LESSER);
 		this.table.claim(link, incoming);
 		assertThat(dial.isCancelled()).isTrue();
@@ -160,7 +161,8 @@ class LinkTableTests {
 		IncomingHandshake incoming = new IncomingHandshake(LESSER);
 		assertThat(this.table.registerIncoming(incoming)).isEqualTo(HandshakeStatus.OK);
 		AtomicBoolean incomingEnded = new AtomicBoolean();
-		FutureTask<List<Boolean>> attempt = new FutureTask<>(() -> List.of(this.table.begin(dial), incomingEnded.get()));
+		FutureTask<List<Boolean>> attempt = new FutureTask<>(
+				() -> List.of(this.table.begin(dial), incomingEnded.get()));
 		Thread dialling = new Thread(attempt);
 		dialling.start();
 		Awaitility.await("the dial is waiting for the incoming handshake or has finished")
@@ -225,8 +227,8 @@ class LinkTableTests {
 		this.table.reportMetadata(second, AtomTerm.of("second"));
 		busy.countDown();
 		this.listener.close();
-		assertThat(this.events.all("")).containsExactly("up a@host hidden", "metadata a@host: first", "down a@host: closed",
-				"up a@host hidden", "metadata a@host: second");
+		assertThat(this.events.all("")).containsExactly("up a@host hidden", "metadata a@host: first",
+				"down a@host: closed", "up a@host hidden", "metadata a@host: second");
 	}
 
 	private static HandshakeNode node(NodeName name) {

@@ -40,7 +40,9 @@ class RemoteMonitorsTests {
 			assertThat(this.monitors.link(LOCAL_PID, remotePid(i))).isTrue();
 		}
 		assertThat(this.monitors.link(LOCAL_PID, remotePid(LIMIT))).isFalse();
-		assertThat(this.monitors.link(LOCAL_PID, remotePid(0))).as("repeating an existing process link succeeds at the limit").isTrue();
+		assertThat(this.monitors.link(LOCAL_PID, remotePid(0)))
+			.as("repeating an existing process link succeeds at the limit")
+			.isTrue();
 		this.monitors.unlink(LOCAL_PID, remotePid(0));
 		assertThat(this.monitors.link(LOCAL_PID, remotePid(LIMIT))).isTrue();
 		assertThat(this.monitors.end(LOCAL_PID.id(), AtomTerm.TRUE)).hasSize(LIMIT);

@@ -96,7 +96,8 @@ class BeamHandshakeTests {
 	void whenPeerHasUnexpectedNameShouldFailAndReportItsName() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA); BeamNode beam = beam()) {
 			java.connect("b@localhost");
-			assertThat(java.next()).startsWith("failed b@localhost: TCP port ").contains(" of 127.0.0.1: ", "b@127.0.0.1");
+			assertThat(java.next()).startsWith("failed b@localhost: TCP port ")
+				.contains(" of 127.0.0.1: ", "b@127.0.0.1");
 			assertThat(beam.eval("nodes(hidden)")).isEqualTo("[]");
 		}
 	}
@@ -133,7 +134,8 @@ class BeamHandshakeTests {
 			java.connect(BEAM);
 			assertThat(java.next()).isEqualTo("up b@127.0.0.1 visible");
 			assertThat(received(beam)).startsWith("nodeup");
-			assertThat(beam.eval("receive Any -> Any after 10000 -> quiet end")).as("the link stays up for three times Erlang's tick time")
+			assertThat(beam.eval("receive Any -> Any after 10000 -> quiet end"))
+				.as("the link stays up for three times Erlang's tick time")
 				.isEqualTo("quiet");
 			assertThat(java.events().isEmpty()).isTrue();
 		}

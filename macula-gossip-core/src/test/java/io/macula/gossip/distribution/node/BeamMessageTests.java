@@ -168,7 +168,8 @@ class BeamMessageTests {
 		this.beam.eval("is_binary({here, 'java@127.0.0.1'} ! binary:copy(<<0>>, 40000000))");
 		this.beam.eval("{here, 'java@127.0.0.1'} ! last");
 		assertThat(next()).isEqualTo(new Message(BEAM, Message.Kind.PLAIN, AtomTerm.of("last"), false));
-		assertThat(this.java.node().droppedMessages()).as("only the two messages to a registered name count as dropped").isEqualTo(2);
+		assertThat(this.java.node().droppedMessages()).as("only the two messages to a registered name count as dropped")
+			.isEqualTo(2);
 		assertThat(this.java.events().isEmpty()).isTrue();
 	}
 
@@ -276,7 +277,8 @@ class BeamMessageTests {
 		return this.java.node().call(BEAM, "server", request, TIMEOUT);
 	}
 
-	private static void assertThatFails(CompletableFuture<Term> answer, CallException.Reason reason, String expectedMessage) {
+	private static void assertThatFails(CompletableFuture<Term> answer, CallException.Reason reason,
+			String expectedMessage) {
 		assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> answer.get(30, TimeUnit.SECONDS))
 			.havingCause()
 			.isInstanceOfSatisfying(CallException.class, (ex) -> assertThat(ex.getReason()).isEqualTo(reason))

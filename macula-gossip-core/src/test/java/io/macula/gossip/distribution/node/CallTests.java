@@ -182,7 +182,8 @@ class CallTests {
 			assertThat(call("echo", LONG).get(10, TimeUnit.SECONDS)).isEqualTo(Term.of(7));
 		}
 		List<CompletableFuture<Term>> open = openAllCalls();
-		assertThat(open).as("earlier calls leaked no permits, so no new call is refused").noneMatch(CompletableFuture::isDone);
+		assertThat(open).as("earlier calls leaked no permits, so no new call is refused")
+			.noneMatch(CompletableFuture::isDone);
 		this.a.node().disconnect(B, "done");
 		open.forEach((call) -> assertThatFails(call, CallException.Reason.NODE_DOWN));
 	}

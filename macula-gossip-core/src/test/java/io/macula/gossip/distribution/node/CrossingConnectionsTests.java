@@ -80,7 +80,8 @@ class CrossingConnectionsTests {
 			cross(lesser, fromGreater);
 			fromGreater.back().open();
 			long answered = System.nanoTime();
-			Awaitility.await("the greater node has had time to continue its handshake").until(() -> System.nanoTime() - answered > WAITED_NANOS);
+			Awaitility.await("the greater node has had time to continue its handshake")
+				.until(() -> System.nanoTime() - answered > WAITED_NANOS);
 			this.fromLesser.back().open();
 			assertThatBothAreUpOnce(lesser);
 			fromGreater.there().awaitEnd();
@@ -146,7 +147,8 @@ class CrossingConnectionsTests {
 		this.greater.node().connect(LESSER, Destination.at(InetAddress.getLoopbackAddress(), relay.port(), 0));
 		relay.there().awaitBytes();
 		long nameSentAt = System.nanoTime();
-		Awaitility.await("the greater node's connection attempt counts as stuck").until(() -> System.nanoTime() - nameSentAt > STUCK_NANOS);
+		Awaitility.await("the greater node's connection attempt counts as stuck")
+			.until(() -> System.nanoTime() - nameSentAt > STUCK_NANOS);
 	}
 
 	private void assertThatBothAreUpOnce(TestNode lesser) throws Exception {

@@ -84,7 +84,8 @@ class FragmentTests {
 			assertThat(this.messages.poll(30, TimeUnit.SECONDS)).isEqualTo(AtomTerm.of("last"));
 			assertThat(c.events().isEmpty()).isTrue();
 			assertThat(d.node().memory().outgoing().held()).isZero();
-			Awaitility.await("all memory for incoming messages is released").until(() -> d.node().memory().incoming().held() == 0);
+			Awaitility.await("all memory for incoming messages is released")
+				.until(() -> d.node().memory().incoming().held() == 0);
 		}
 	}
 
@@ -110,7 +111,9 @@ class FragmentTests {
 			assertThat(before).isBetween(0, 500);
 			length = input.readInt();
 			byte[] next = input.readNBytes(length);
-			assertThat(next).as("the large message continues after the priority frame").startsWith(131, 70).hasSizeGreaterThan(60_000);
+			assertThat(next).as("the large message continues after the priority frame")
+				.startsWith(131, 70)
+				.hasSizeGreaterThan(60_000);
 		}
 	}
 
@@ -130,7 +133,8 @@ class FragmentTests {
 		assertThat(size()).isEqualTo(200_000);
 		assertThat(size()).isEqualTo(300_000);
 		assertThat(size()).as("the sequence ID of a completed message can be reused").isEqualTo(300_000);
-		Awaitility.await("all memory for incoming messages is released").until(() -> this.node.node().memory().incoming().held() == 0);
+		Awaitility.await("all memory for incoming messages is released")
+			.until(() -> this.node.node().memory().incoming().held() == 0);
 	}
 
 	@Test
@@ -149,7 +153,8 @@ class FragmentTests {
 		write(link, message("here", 1, 3));
 		assertThat(size()).isEqualTo(1);
 		assertThat(this.node.node().droppedMessages()).isEqualTo(2);
-		Awaitility.await("the dropped messages hold no memory").until(() -> this.node.node().memory().incoming().held() == 0);
+		Awaitility.await("the dropped messages hold no memory")
+			.until(() -> this.node.node().memory().incoming().held() == 0);
 		assertThat(this.node.events().isEmpty()).isTrue();
 	}
 
@@ -197,10 +202,12 @@ class FragmentTests {
 			}
 			assertThat(this.node.node().memory().incoming().held()).isLessThanOrEqualTo(8 * MEGABYTE);
 		}
-		Awaitility.await("a message is dropped because the memory budget is exhausted").until(() -> this.node.node().droppedMessages() > 0);
+		Awaitility.await("a message is dropped because the memory budget is exhausted")
+			.until(() -> this.node.node().droppedMessages() > 0);
 		assertThat(this.node.node().links()).hasSize(6);
 		this.script.close();
-		Awaitility.await("all memory for incoming messages is released").until(() -> this.node.node().memory().incoming().held() == 0);
+		Awaitility.await("all memory for incoming messages is released")
+			.until(() -> this.node.node().memory().incoming().held() == 0);
 	}
 
 	@Test
@@ -223,7 +230,8 @@ class FragmentTests {
 		Socket beam = this.script.link(this.node.node().port(), "beam@127.0.0.1", "epmdtests");
 		assertThat(this.node.next()).startsWith("up");
 		write(beam, first(1, 2), one, 0, 1);
-		assertThat(this.node.next()).as("a fragment is rejected if the peer did not negotiate fragmentation").contains("type is 131, expected 112");
+		assertThat(this.node.next()).as("a fragment is rejected if the peer did not negotiate fragmentation")
+			.contains("type is 131, expected 112");
 	}
 
 	private void assertLinkCloses(String expectedReason, byte[]... headers) throws Exception {
@@ -237,7 +245,8 @@ class FragmentTests {
 				write(link, first(1, 2));
 			}
 		}
-		assertThat(this.node.next()).startsWith("down x@127.0.0.1: received an unreadable message").contains(expectedReason);
+		assertThat(this.node.next()).startsWith("down x@127.0.0.1: received an unreadable message")
+			.contains(expectedReason);
 		link.close();
 	}
 
@@ -329,11 +338,13 @@ class FragmentTests {
 		byte[] piece = new byte[Fragments.BYTES];
 		int fits = 2 * MEGABYTE / Fragments.BYTES + 1;
 		write(link, first(1, fits), piece, 0, piece.length);
-		Awaitility.await("memory is reserved for the message that fits the limit").until(() -> this.node.node().memory().incoming().held() > 0);
+		Awaitility.await("memory is reserved for the message that fits the limit")
+			.until(() -> this.node.node().memory().incoming().held() > 0);
 		write(link, first(2, fits + 1), piece, 0, piece.length);
 		write(link, first(3, Long.MAX_VALUE), piece, 0, piece.length);
 		Awaitility.await("both oversized messages are dropped").until(() -> this.node.node().droppedMessages() == 2);
-		assertThat(this.node.node().memory().incoming().held()).as("only the message that fits the limit holds memory").isLessThan(5 * piece.length);
+		assertThat(this.node.node().memory().incoming().held()).as("only the message that fits the limit holds memory")
+			.isLessThan(5 * piece.length);
 		write(link, next(2, fits), piece, 0, piece.length);
 		write(link, message("here", 1, 3));
 		assertThat(size()).isEqualTo(1);

@@ -55,7 +55,8 @@ class HandshakeFloodTests {
 				assertThat(flood).filteredOn(RawLink::isOpen)
 					.as("idle connections that are still open")
 					.hasSizeBetween(1, LIMITS.accepting());
-				assertThat(a.node().droppedHandshakes()).as("every idle connection beyond the handshake limit counts as dropped")
+				assertThat(a.node().droppedHandshakes())
+					.as("every idle connection beyond the handshake limit counts as dropped")
 					.isGreaterThanOrEqualTo(30 - LIMITS.accepting());
 			}
 		}
@@ -77,7 +78,9 @@ class HandshakeFloodTests {
 			for (int i = 0; i < 100; i++) {
 				try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), a.node().port())) {
 					socket.shutdownOutput();
-					assertThat(socket.getInputStream().read()).as("the node closes the connection of an abandoned handshake").isEqualTo(-1);
+					assertThat(socket.getInputStream().read())
+						.as("the node closes the connection of an abandoned handshake")
+						.isEqualTo(-1);
 				}
 			}
 			assertThat(threads).filteredOn((thread) -> thread.getName().startsWith("gossip-handshake"))
@@ -146,7 +149,8 @@ class HandshakeFloodTests {
 			try (RawLink link = open(a)) {
 				assertThat(a.next()).startsWith("up " + NAME);
 			}
-			assertThat(a.node().droppedHandshakes()).as("no handshake is dropped, because no permit has leaked").isZero();
+			assertThat(a.node().droppedHandshakes()).as("no handshake is dropped, because no permit has leaked")
+				.isZero();
 		}
 	}
 

@@ -143,7 +143,8 @@ class HostileLinkTests {
 				accepted.add(silent.accept());
 			}
 			silent.setSoTimeout(250);
-			assertThatExceptionOfType(SocketTimeoutException.class).as("one host gets at most two of the four dial permits")
+			assertThatExceptionOfType(SocketTimeoutException.class)
+				.as("one host gets at most two of the four dial permits")
 				.isThrownBy(silent::accept);
 			for (int i = 0; i < 6; i++) {
 				assertThat(a.next()).matches("failed s\\d@127\\.0\\.0\\.1: no link within 1000 ms.*");
@@ -167,7 +168,8 @@ class HostileLinkTests {
 				accepted.add(silent.accept());
 			}
 			silent.setSoTimeout(250);
-			assertThatExceptionOfType(SocketTimeoutException.class).as("unknown nodes get at most three of the four dial permits")
+			assertThatExceptionOfType(SocketTimeoutException.class)
+				.as("unknown nodes get at most three of the four dial permits")
 				.isThrownBy(silent::accept);
 			assertThat(accepted).extracting(Socket::getLocalAddress)
 				.as("each of the three hosts gets one dial")
@@ -177,7 +179,8 @@ class HostileLinkTests {
 			silent.setSoTimeout(2000);
 			accepted.add(silent.accept());
 			silent.setSoTimeout(250);
-			assertThatExceptionOfType(SocketTimeoutException.class).as("at most four dials run concurrently").isThrownBy(silent::accept);
+			assertThatExceptionOfType(SocketTimeoutException.class).as("at most four dials run concurrently")
+				.isThrownBy(silent::accept);
 		}
 	}
 
@@ -256,7 +259,9 @@ class HostileLinkTests {
 			dialler.close();
 			assertThat(a.next()).startsWith("failed evil@127.0.0.1: ");
 			evil.setSoTimeout(1);
-			assertThatExceptionOfType(SocketTimeoutException.class).as("the node does not reconnect with the accept-only cookie").isThrownBy(evil::accept);
+			assertThatExceptionOfType(SocketTimeoutException.class)
+				.as("the node does not reconnect with the accept-only cookie")
+				.isThrownBy(evil::accept);
 		}
 	}
 
@@ -278,7 +283,8 @@ class HostileLinkTests {
 			assertThat(pendingTasks).hasSize(1);
 			assertThat(a.node().droppedMessages()).as("the refused call counts as a dropped message").isEqualTo(1);
 			b.node().send(a.name(), "slow", AtomTerm.of("message"));
-			Awaitility.await("the message to the full mailbox counts as dropped").until(() -> a.node().droppedMessages() == 2);
+			Awaitility.await("the message to the full mailbox counts as dropped")
+				.until(() -> a.node().droppedMessages() == 2);
 			a.node().unregister("slow");
 			assertThat(a.next()).startsWith("up b@127.0.0.1");
 			assertThat(a.next()).isEqualTo("dropping slow, where 10 wait, from b@127.0.0.1");

@@ -86,7 +86,8 @@ class JavaLinkTests {
 		try (TestNode a = start("a")) {
 			assertThat(a.node().port()).isPositive();
 			a.close();
-			assertThat(a.node().port()).as("a closed node reports no port, because another process may reuse it").isZero();
+			assertThat(a.node().port()).as("a closed node reports no port, because another process may reuse it")
+				.isZero();
 		}
 	}
 
@@ -165,7 +166,8 @@ class JavaLinkTests {
 	@Test
 	void whenSameIncarnationReconnectsShouldReplaceUnresponsiveLink() throws Exception {
 		try (TestNode a = start("a"); RawLink first = RawLink.open(a.node().port(), "b@127.0.0.1", 1234, a.name())) {
-			assertThat(a.next()).as("the first link is reported up before it is replaced").isEqualTo("up b@127.0.0.1 hidden");
+			assertThat(a.next()).as("the first link is reported up before it is replaced")
+				.isEqualTo("up b@127.0.0.1 hidden");
 			RawLink second = RawLink.open(a.node().port(), "b@127.0.0.1", 1234, a.name());
 			assertThat(first.isEnded()).isTrue();
 			assertThat(a.next()).startsWith("down b@127.0.0.1: replaced");

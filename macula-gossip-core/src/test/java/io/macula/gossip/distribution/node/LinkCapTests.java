@@ -117,7 +117,8 @@ class LinkCapTests {
 			CompletableFuture<Term> second = call(a, Duration.ofSeconds(50));
 			assertCallFails(call(a, Duration.ofSeconds(50)), CallException.Reason.TOO_MANY);
 			assertCallFails(first, CallException.Reason.TIMED_OUT);
-			assertThat(call(a, Duration.ofSeconds(50))).as("a new call is accepted after the first one has timed out").isNotDone();
+			assertThat(call(a, Duration.ofSeconds(50))).as("a new call is accepted after the first one has timed out")
+				.isNotDone();
 			assertThat(second).isNotDone();
 		}
 	}

@@ -53,8 +53,8 @@ class LinkMemoryTests {
 
 	private static final long BUDGET = 10L * FRAME;
 
-	private static final DistributionLimits LIMITS = new DistributionLimits(FRAME, 100, FRAME, BUDGET, BUDGET, 100, 4, 64,
-			1000, 10);
+	private static final DistributionLimits LIMITS = new DistributionLimits(FRAME, 100, FRAME, BUDGET, BUDGET, 100, 4,
+			64, 1000, 10);
 
 	private static final PidTerm SENDER = new PidTerm(AtomTerm.of("x@127.0.0.1"), 1, 0, 77);
 
@@ -72,7 +72,8 @@ class LinkMemoryTests {
 				link.output().write(frame, 0, frame.length - 1);
 			}
 			ByteBudget incoming = a.node().memory().incoming();
-			Awaitility.await("a message is dropped because the memory budget is exhausted").until(() -> a.node().droppedMessages() > 0);
+			Awaitility.await("a message is dropped because the memory budget is exhausted")
+				.until(() -> a.node().droppedMessages() > 0);
 			for (RawLink link : links) {
 				assertThat(incoming.held()).isLessThanOrEqualTo(BUDGET);
 				link.output().write(frame[frame.length - 1]);
@@ -97,7 +98,8 @@ class LinkMemoryTests {
 					assertThat(a.next()).startsWith("up");
 					link.output().writeInt(FRAME);
 					link.output().write(new byte[FRAME - 1]);
-					Awaitility.await("the node has reserved memory for the incomplete message").until(() -> incoming.held() == FRAME);
+					Awaitility.await("the node has reserved memory for the incomplete message")
+						.until(() -> incoming.held() == FRAME);
 				}
 				assertThat(a.next()).startsWith("down");
 				Awaitility.await("all memory for incoming messages is released").until(() -> incoming.held() == 0);
@@ -117,7 +119,8 @@ class LinkMemoryTests {
 			}
 			link.awaitRead();
 			assertThat(incoming.held()).isBetween(1L, BUDGET);
-			assertThat(a.node().droppedMessages()).as("some messages are dropped, but only after half of the memory budget is used")
+			assertThat(a.node().droppedMessages())
+				.as("some messages are dropped, but only after half of the memory budget is used")
 				.isBetween(1L, 20L);
 			this.handlers.take().run();
 			assertThat(incoming.held()).isZero();
@@ -134,13 +137,16 @@ class LinkMemoryTests {
 				link.write(compressed("nobody"));
 			}
 			link.awaitRead();
-			assertThat(a.node().droppedMessages()).as("messages to an unregistered name use no memory and do not count as dropped").isZero();
+			assertThat(a.node().droppedMessages())
+				.as("messages to an unregistered name use no memory and do not count as dropped")
+				.isZero();
 			for (int i = 0; i < 30; i++) {
 				link.write(compressed("here"));
 			}
 			link.awaitRead();
 			assertThat(incoming.held()).isBetween(FRAME / 2L, BUDGET);
-			assertThat(a.node().droppedMessages()).as("some messages are dropped, but only after half of the memory budget is used")
+			assertThat(a.node().droppedMessages())
+				.as("some messages are dropped, but only after half of the memory budget is used")
 				.isBetween(1L, 20L);
 			this.handlers.take().run();
 			assertThat(incoming.held()).isZero();
@@ -157,7 +163,8 @@ class LinkMemoryTests {
 				RawLink other = RawLink.open(a.node().port(), "y@127.0.0.1", 77, a.name())) {
 			slowLink.output().writeInt(FRAME);
 			slowLink.output().write(frame);
-			Awaitility.await("the node has reserved memory for the incomplete message").until(() -> a.node().memory().incoming().held() == FRAME);
+			Awaitility.await("the node has reserved memory for the incomplete message")
+				.until(() -> a.node().memory().incoming().held() == FRAME);
 			other.write(frame);
 			AtomicInteger more = new AtomicInteger(FRAME - frame.length);
 			Awaitility.await("the slow frame and the frame that waited for memory are both dropped").until(() -> {
@@ -190,7 +197,8 @@ class LinkMemoryTests {
 			slowLink.output().write(header);
 			slowLink.output().write(fragment);
 			slowLink.output().writeInt(60_000);
-			Awaitility.await("the node has reserved memory for the incomplete message").until(() -> a.node().memory().incoming().held() >= fragment.length);
+			Awaitility.await("the node has reserved memory for the incomplete message")
+				.until(() -> a.node().memory().incoming().held() >= fragment.length);
 			Awaitility.await("the slow fragmented message is dropped and its memory is released").until(() -> {
 				slowLink.output().write(0);
 				other.write(frame);

@@ -50,7 +50,8 @@ class PendingHandshakesTests {
 		assertThat(this.permits.tryAcquire(from("10.0.0.1"))).isTrue();
 		assertThat(oldest.isClosed()).isTrue();
 		assertThat(second.isClosed()).isFalse();
-		assertThat(this.permits.dropped()).as("the refused connection and the evicted one both count as dropped").isEqualTo(2);
+		assertThat(this.permits.dropped()).as("the refused connection and the evicted one both count as dropped")
+			.isEqualTo(2);
 		// Both remaining connections are still in their grace period
 		assertThat(this.permits.tryAcquire(from("10.0.0.1"))).isFalse();
 	}
@@ -62,10 +63,14 @@ class PendingHandshakesTests {
 		this.permits.tryAcquire(oldest);
 		this.permits.tryAcquire(from("10.0.0.1"));
 		this.permits.tryAcquire(from("10.0.0.2"));
-		assertThat(this.permits.tryAcquire(from("10.0.0.1"))).as("a source at its quota cannot evict its own connections during their grace period").isFalse();
+		assertThat(this.permits.tryAcquire(from("10.0.0.1")))
+			.as("a source at its quota cannot evict its own connections during their grace period")
+			.isFalse();
 		assertThat(this.permits.tryAcquire(from("10.0.0.4"))).isTrue();
 		assertThat(oldest.isClosed()).isTrue();
-		assertThat(this.permits.tryAcquire(from("10.0.0.5"))).as("a source's only connection is not evicted during its grace period").isFalse();
+		assertThat(this.permits.tryAcquire(from("10.0.0.5")))
+			.as("a source's only connection is not evicted during its grace period")
+			.isFalse();
 	}
 
 	@Test
@@ -113,13 +118,16 @@ class PendingHandshakesTests {
 		FakeSocket busy = from("2001:db8::1");
 		assertThat(eight.tryAcquire(busy)).isTrue();
 		assertThat(eight.tryAcquire(from("2001:db8::1"))).isTrue();
-		assertThat(eight.tryAcquire(from("2001:db8::1"))).as("one IPv6 address gets at most half of its network's quota").isFalse();
+		assertThat(eight.tryAcquire(from("2001:db8::1")))
+			.as("one IPv6 address gets at most half of its network's quota")
+			.isFalse();
 		FakeSocket other = from("2001:db8::2");
 		assertThat(eight.tryAcquire(other)).isTrue();
 		assertThat(eight.tryAcquire(from("2001:db8::3"))).isTrue();
 		advanceMillis(100);
 		assertThat(eight.tryAcquire(from("2001:db8::4"))).isTrue();
-		assertThat(busy.isClosed()).as("the oldest connection of the address with the most permits is evicted").isTrue();
+		assertThat(busy.isClosed()).as("the oldest connection of the address with the most permits is evicted")
+			.isTrue();
 		assertThat(other.isClosed()).isFalse();
 	}
 
@@ -147,7 +155,9 @@ class PendingHandshakesTests {
 		this.permits.tryAcquire(from("10.0.0.1"));
 		assertThat(this.permits.tryAcquire(from("10.0.0.4"))).isTrue();
 		assertThat(this.permits.tryAcquire(from("10.0.0.5"))).isTrue();
-		assertThat(this.permits.tryAcquire(from("10.0.0.6"))).as("a source with two permits loses one to a source with none, despite the grace period").isTrue();
+		assertThat(this.permits.tryAcquire(from("10.0.0.6")))
+			.as("a source with two permits loses one to a source with none, despite the grace period")
+			.isTrue();
 		assertThat(this.permits.tryAcquire(from("10.0.0.7"))).isFalse();
 	}
 

@@ -80,11 +80,13 @@ class SimultaneousConnectTests {
 					.forEach((other) -> node.node().connect(other.name(), null));
 			}
 			for (TestNode node : nodes) {
-				Awaitility.await("the node is linked to all nine other nodes").until(() -> node.events().all("up").size() >= 9);
+				Awaitility.await("the node is linked to all nine other nodes")
+					.until(() -> node.events().all("up").size() >= 9);
 			}
 			for (TestNode node : nodes) {
 				assertThat(node.events().all("up")).hasSize(9).doesNotHaveDuplicates();
-				assertThat(node.events().all("")).as("the only events are one registration and nine link-up events").hasSize(10);
+				assertThat(node.events().all("")).as("the only events are one registration and nine link-up events")
+					.hasSize(10);
 				assertThat(node.node().links()).hasSize(9);
 			}
 		}

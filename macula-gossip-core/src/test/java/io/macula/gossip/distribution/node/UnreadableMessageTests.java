@@ -74,7 +74,8 @@ class UnreadableMessageTests {
 	@Test
 	void whenMessageIsUnreadableShouldCountItAndKeepLink() throws Exception {
 		this.link.write(frameWithUnknownTag(Term.of(7)));
-		Awaitility.await("the unreadable message counts as dropped").until(() -> this.java.node().droppedMessages() == 1);
+		Awaitility.await("the unreadable message counts as dropped")
+			.until(() -> this.java.node().droppedMessages() == 1);
 		assertThat(this.java.node().links()).hasSize(1);
 	}
 
@@ -90,7 +91,8 @@ class UnreadableMessageTests {
 	void whenRequestIsTooLargeShouldFailCallAtOnce() throws Exception {
 		this.link.write(Frames.monitor(SENDER, AtomTerm.of("here"), REFERENCE));
 		this.link.write(Frames.sendToName(SENDER, "here", GenCall.message(SENDER, REFERENCE, TOO_LARGE)));
-		byte[] expectedExit = Frames.monitorExit(AtomTerm.of("here"), SENDER, REFERENCE, ControlMessageHandler.SYSTEM_LIMIT);
+		byte[] expectedExit = Frames.monitorExit(AtomTerm.of("here"), SENDER, REFERENCE,
+				ControlMessageHandler.SYSTEM_LIMIT);
 		assertThat(this.link.read()).isEqualTo(ControlMessage.read(ByteBuffer.wrap(expectedExit), new TermDecoder()));
 	}
 
@@ -129,7 +131,8 @@ class UnreadableMessageTests {
 			.withMessageContaining("unreadable_reason");
 	}
 
-	private void assertUnreadableResponseFailsCall(Term body, String expectedMessage, Consumer<byte[]> change) throws Exception {
+	private void assertUnreadableResponseFailsCall(Term body, String expectedMessage, Consumer<byte[]> change)
+			throws Exception {
 		CompletableFuture<Term> answer = this.java.node()
 			.call(NodeName.of(NODE.name()), "server", Term.of(7), Duration.ofSeconds(30));
 		ControlMessage message = this.link.read();

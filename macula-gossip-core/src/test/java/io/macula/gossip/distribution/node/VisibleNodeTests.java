@@ -93,7 +93,8 @@ class VisibleNodeTests {
 		assertThat(evalWithTimeout(this.b, "global:sync()")).isEqualTo("ok");
 		this.java.node().disconnect(B, "for the test");
 		assertThat(this.java.next()).isEqualTo("down b@127.0.0.1: for the test");
-		Awaitility.await("node b no longer lists the Java node").until(() -> this.b.eval("nodes()").equals("['c@127.0.0.1']"));
+		Awaitility.await("node b no longer lists the Java node")
+			.until(() -> this.b.eval("nodes()").equals("['c@127.0.0.1']"));
 		assertThat(evalWithTimeout(this.b, "global:sync()")).isEqualTo("ok");
 		assertThat(evalWithTimeout(this.c, "global:sync()")).isEqualTo("ok");
 		assertThat(this.c.eval("lists:sort(nodes())")).isEqualTo("['b@127.0.0.1','java@127.0.0.1']");

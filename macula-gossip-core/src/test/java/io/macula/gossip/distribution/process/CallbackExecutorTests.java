@@ -61,7 +61,9 @@ class CallbackExecutorTests {
 
 	private Thread fallbackThread() throws Exception {
 		CompletableFuture<Thread> ran = new CompletableFuture<>();
-		this.threads.run(() -> ran.completeExceptionally(new AssertionError("The task ran although it should have been rejected")),
+		this.threads.run(
+				() -> ran
+					.completeExceptionally(new AssertionError("The task ran although it should have been rejected")),
 				() -> ran.complete(Thread.currentThread()));
 		return ran.get(10, TimeUnit.SECONDS);
 	}

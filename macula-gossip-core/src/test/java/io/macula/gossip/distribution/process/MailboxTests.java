@@ -70,7 +70,8 @@ class MailboxTests {
 		mailbox.reportDropped();
 		mailbox.reportDropped();
 		this.listener.close();
-		assertThat(this.events.all("dropp")).containsExactly(DROPPING_BEGAN, "dropped 3 to slow", DROPPING_BEGAN, "dropped 2 to slow");
+		assertThat(this.events.all("dropp")).containsExactly(DROPPING_BEGAN, "dropped 3 to slow", DROPPING_BEGAN,
+				"dropped 2 to slow");
 	}
 
 	@Test

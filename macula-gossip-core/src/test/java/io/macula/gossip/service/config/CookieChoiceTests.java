@@ -73,7 +73,9 @@ class CookieChoiceTests {
 		assertThat(same.open()).as("the cluster is open if the well-known cookie is configured explicitly").isTrue();
 		assertThat(same.keys()).isEmpty();
 		CookieChoice fromEnvironment = choose(null, List.of("old"), List.of(), Map.of("MACULA_COOKIE", "macula"));
-		assertThat(fromEnvironment.open()).as("the cluster is open if an environment variable holds the well-known cookie").isTrue();
+		assertThat(fromEnvironment.open())
+			.as("the cluster is open if an environment variable holds the well-known cookie")
+			.isTrue();
 		assertThat(fromEnvironment.keys()).isEmpty();
 		assertThat(fromEnvironment.cookies().proven()).containsExactly(Cookie.of("macula"));
 	}
@@ -82,13 +84,15 @@ class CookieChoiceTests {
 	void keyShouldBeDerivedFromTheAvailableSecretsAndCookies() {
 		assertThat(choose("mine", List.of(), List.of(), Map.of()).keys()).hasSize(1);
 		assertThat(choose("macula", List.of(), List.of("secret"), Map.of()).keys()).hasSize(1);
-		assertThat(choose(null, List.of(), List.of("new", "old"), Map.of()).keys()).as("each secret forms one key with its own derived cookie")
+		assertThat(choose(null, List.of(), List.of("new", "old"), Map.of()).keys())
+			.as("each secret forms one key with its own derived cookie")
 			.hasSize(2);
 		assertThat(choose("mine", List.of("other"), List.of("new", "old"), Map.of()).keys()).hasSize(4);
 		assertThat(CookieChoice.choose("mine", List.of(), null, List.of("to-come"), (name) -> null, this.home).keys())
 			.as("the cookie forms one key without a secret and one with the accepted secret")
 			.hasSize(2);
-		assertThat(choose("mine", List.of("macula"), List.of(), Map.of()).keys()).as("the well-known cookie forms no key")
+		assertThat(choose("mine", List.of("macula"), List.of(), Map.of()).keys())
+			.as("the well-known cookie forms no key")
 			.hasSize(1);
 	}
 

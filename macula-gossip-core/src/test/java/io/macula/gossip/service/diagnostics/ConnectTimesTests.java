@@ -66,7 +66,9 @@ class ConnectTimesTests {
 		this.times.begin(NODE);
 		this.times.linked(NODE);
 		this.times.linked(NodeName.of("forged-0@10.0.0.9"));
-		assertThat(this.times.statistics().succeeded()).as("only the attempt to link with %s counts as successful", NODE).isOne();
+		assertThat(this.times.statistics().succeeded())
+			.as("only the attempt to link with %s counts as successful", NODE)
+			.isOne();
 	}
 
 	@Test

@@ -69,7 +69,8 @@ class ExplanationTests {
 		assertThat(explain(NEAR)).singleElement()
 			.asString()
 			.contains("127.0.0.2", "412", "2026-11-23T10:00:00Z", "they are forged");
-		assertThat(explain(NodeName.of("b@host.example"))).as("both refused sources are listed for a node whose address is unknown")
+		assertThat(explain(NodeName.of("b@host.example")))
+			.as("both refused sources are listed for a node whose address is unknown")
 			.hasSize(2);
 	}
 
@@ -132,8 +133,8 @@ class ExplanationTests {
 
 	private GossipStatus status() {
 		return GossipStatus.builder(GROUP)
-			.interfaces(
-					List.of(new GossipInterface("lo", InetAddress.getLoopbackAddress(), "test", this.ownReceivedAt, null)))
+			.interfaces(List
+				.of(new GossipInterface("lo", InetAddress.getLoopbackAddress(), "test", this.ownReceivedAt, null)))
 			.peers(this.peers)
 			.refusals(this.refusals)
 			.problems(this.problems)

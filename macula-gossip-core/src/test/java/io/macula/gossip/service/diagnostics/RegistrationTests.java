@@ -18,7 +18,8 @@ class RegistrationTests {
 		this.registration.unregistered("the connection to EPMD ended", false, 0);
 		assertThat(this.registration.takeUnreportedProblem(millis(9))).isNull();
 		assertThat(this.registration.problem(millis(9))).isNull();
-		assertThat(this.registration.registered()).as("no recovery is reported, because no problem was reported").isFalse();
+		assertThat(this.registration.registered()).as("no recovery is reported, because no problem was reported")
+			.isFalse();
 		assertThat(this.registration.takeUnreportedProblem(millis(5000))).isNull();
 	}
 
@@ -38,10 +39,16 @@ class RegistrationTests {
 	@Test
 	void whenEpmdRefusesTheNameAndItsOwnerAnnouncesShouldReportItTaken() {
 		this.registration.duplicateNameReceived(0);
-		assertThat(this.registration.isNameTaken(0)).as("a duplicate announcement alone does not show that the name is taken").isFalse();
+		assertThat(this.registration.isNameTaken(0))
+			.as("a duplicate announcement alone does not show that the name is taken")
+			.isFalse();
 		this.registration.unregistered("the name is taken", true, millis(1000));
-		assertThat(this.registration.isNameTaken(millis(2799))).as("the name counts as taken while its owner still has time to announce it").isTrue();
-		assertThat(this.registration.isNameTaken(millis(2800))).as("the name no longer counts as taken if its owner has not announced it in time").isFalse();
+		assertThat(this.registration.isNameTaken(millis(2799)))
+			.as("the name counts as taken while its owner still has time to announce it")
+			.isTrue();
+		assertThat(this.registration.isNameTaken(millis(2800)))
+			.as("the name no longer counts as taken if its owner has not announced it in time")
+			.isFalse();
 		this.registration.duplicateNameReceived(millis(3000));
 		this.registration.unregistered("EPMD does not answer", false, millis(3500));
 		assertThat(this.registration.isNameTaken(millis(7499))).isTrue();

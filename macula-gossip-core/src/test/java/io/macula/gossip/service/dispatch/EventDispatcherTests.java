@@ -112,7 +112,8 @@ class EventDispatcherTests {
 		dispatcher.resume();
 		assertThat(this.delivered).isEmpty();
 		dispatcher.resume();
-		assertThat(this.delivered).as("resume() delivers the queued event without a further dispatch").containsExactly("a@h");
+		assertThat(this.delivered).as("resume() delivers the queued event without a further dispatch")
+			.containsExactly("a@h");
 		dispatcher.dispatch(TestEvents.up("b@h"));
 		assertThat(this.delivered).containsExactly("a@h", "b@h");
 		assertThat(dispatcher.statistics().waiting()).isZero();
@@ -166,7 +167,8 @@ class EventDispatcherTests {
 			dispatcher.dispatch(TestEvents.metadata("a@h"));
 		}
 		dispatcher.dispatch(TestEvents.down("a@h"));
-		assertThat(dispatcher.statistics().waiting()).as("only a node's latest metadata event stays queued").isEqualTo(5);
+		assertThat(dispatcher.statistics().waiting()).as("only a node's latest metadata event stays queued")
+			.isEqualTo(5);
 		released.countDown();
 		assertThat(dispatcher.awaitDelivery(LONG)).isTrue();
 		assertThat(kinds).containsExactly("UP first@h", "DISCOVERED a@h", "UP a@h", "METADATA a@h", "DOWN a@h",

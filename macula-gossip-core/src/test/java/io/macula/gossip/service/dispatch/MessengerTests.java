@@ -144,7 +144,8 @@ class MessengerTests {
 		first.start();
 		this.begun.await();
 		second.start();
-		Awaitility.await("the second thread waits for the handler lock").until(() -> second.getState() == Thread.State.TIMED_WAITING);
+		Awaitility.await("the second thread waits for the handler lock")
+			.until(() -> second.getState() == Thread.State.TIMED_WAITING);
 		this.released.countDown();
 		first.join();
 		second.join();
@@ -155,7 +156,9 @@ class MessengerTests {
 	void whenStoppedShouldNotHandleQueuedMessages() throws Exception {
 		this.messenger.register("thing", (message) -> {
 			handleOnceReleased(message);
-			assertThat(awaitStopped(Duration.ofDays(1))).as("a handler that stops the messenger does not wait for itself to finish").isFalse();
+			assertThat(awaitStopped(Duration.ofDays(1)))
+				.as("a handler that stops the messenger does not wait for itself to finish")
+				.isFalse();
 			return null;
 		});
 		MessageHandler handler = registered(this.links);
@@ -172,7 +175,8 @@ class MessengerTests {
 		this.released.countDown();
 		thread.join();
 		assertThat(awaitStopped(Duration.ofDays(1))).isTrue();
-		assertThat(this.handled).as("a message queued before the stop is not handled after a restart").containsExactly("first");
+		assertThat(this.handled).as("a message queued before the stop is not handled after a restart")
+			.containsExactly("first");
 	}
 
 	@Test

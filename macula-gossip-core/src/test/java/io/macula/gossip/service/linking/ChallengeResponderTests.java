@@ -91,8 +91,10 @@ class ChallengeResponderTests {
 
 	@Test
 	void whenResponseIsReceivedShouldMarkTheNodeAlive() {
-		Decoded.Challenge decoded = (Decoded.Challenge) this.format.newDecoder().decode(newChallenge(), newChallenge().length);
-		assertThat(receive(this.format.response(decoded, 4711, 1, false), "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
+		Decoded.Challenge decoded = (Decoded.Challenge) this.format.newDecoder()
+			.decode(newChallenge(), newChallenge().length);
+		assertThat(receive(this.format.response(decoded, 4711, 1, false), "10.0.0.2"))
+			.isEqualTo(AnnouncementResult.PROOF);
 		assertThat(this.alive).containsExactly(SELF);
 	}
 
@@ -126,7 +128,9 @@ class ChallengeResponderTests {
 			receive(responder, last, "10.0.0.2");
 		}
 		assertThat(receive(responder, last, "10.0.0.2")).isEqualTo(AnnouncementResult.LIMITED);
-		assertThat(receive(responder, first, "10.0.0.2")).as("a challenge that is no longer remembered is answered as a new one").isEqualTo(AnnouncementResult.PROOF);
+		assertThat(receive(responder, first, "10.0.0.2"))
+			.as("a challenge that is no longer remembered is answered as a new one")
+			.isEqualTo(AnnouncementResult.PROOF);
 	}
 
 	@Test
@@ -152,8 +156,8 @@ class ChallengeResponderTests {
 
 	private AnnouncementResult receive(ChallengeResponder responder, byte[] challenge, String source) {
 		try {
-			return responder.received(challenge, challenge.length, new InetSocketAddress(InetAddress.getByName(source), 9),
-					(node, from) -> this.alive.add(node));
+			return responder.received(challenge, challenge.length,
+					new InetSocketAddress(InetAddress.getByName(source), 9), (node, from) -> this.alive.add(node));
 		}
 		catch (IOException ex) {
 			throw new IllegalStateException(ex);

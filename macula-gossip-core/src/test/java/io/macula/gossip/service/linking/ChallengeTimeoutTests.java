@@ -33,7 +33,9 @@ class ChallengeTimeoutTests extends ChallengesFixture {
 		NodeName absent = NodeName.of("absent@127.0.0.1");
 		this.challenges.challenge(absent, LOOPBACK, null, this.callback);
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
-		assertThat(this.challenges.challenge(absent, LOOPBACK, null, this.callback)).as("a new challenge is accepted after the first one has timed out").isTrue();
+		assertThat(this.challenges.challenge(absent, LOOPBACK, null, this.callback))
+			.as("a new challenge is accepted after the first one has timed out")
+			.isTrue();
 	}
 
 	@Test
@@ -62,12 +64,15 @@ class ChallengeTimeoutTests extends ChallengesFixture {
 
 	@ParameterizedTest
 	@CsvSource({ "-1, 1", "0, 0" })
-	void whenTooManyChallengesHaveTimedOutShouldForgetTheOldest(int beyondLimit, int expectedResponses) throws Exception {
+	void whenTooManyChallengesHaveTimedOutShouldForgetTheOldest(int beyondLimit, int expectedResponses)
+			throws Exception {
 		PendingChallenges challenges = challengesWithTestClock(Duration.ofMillis(20));
 		Decoded.Response response = challengeUntilTimeout(challenges);
 		int others = PendingChallenges.MAX + beyondLimit;
 		for (int i = 0; i < others; i++) {
-			assertThat(challenges.challenge(NodeName.of("a" + i + "@127.0.0.1"), LOOPBACK, null, recordingCallback(challenges))).isTrue();
+			assertThat(challenges.challenge(NodeName.of("a" + i + "@127.0.0.1"), LOOPBACK, null,
+					recordingCallback(challenges)))
+				.isTrue();
 			if (i % PendingChallenges.MAX_PER_HOST == PendingChallenges.MAX_PER_HOST - 1 || i == others - 1) {
 				for (int remaining = i % PendingChallenges.MAX_PER_HOST; remaining >= 0; remaining--) {
 					assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
@@ -95,10 +100,12 @@ class ChallengeTimeoutTests extends ChallengesFixture {
 		PendingChallenges withLongTimeout = new PendingChallenges(one, this.challenger, this.port,
 				new OwnedThreads(Thread::new).timer("test-ask"), WARNINGS, Duration.ofMinutes(1), System::nanoTime);
 		for (int i = 0; i < PendingChallenges.MAX_PER_HOST; i++) {
-			assertThat(withLongTimeout.challenge(NodeName.of("a" + i + "@127.0.0.1"), LOOPBACK, null, this.callback)).isTrue();
+			assertThat(withLongTimeout.challenge(NodeName.of("a" + i + "@127.0.0.1"), LOOPBACK, null, this.callback))
+				.isTrue();
 		}
 		assertThat(withLongTimeout.challenge(NODE, LOOPBACK, null, this.callback)).isFalse();
-		assertThat(withLongTimeout.challenge(NODE, new InetSocketAddress("127.0.0.2", 1).getAddress(), null, this.callback))
+		assertThat(withLongTimeout.challenge(NODE, new InetSocketAddress("127.0.0.2", 1).getAddress(), null,
+				this.callback))
 			.isTrue();
 		withLongTimeout.close();
 	}

@@ -170,7 +170,8 @@ abstract class ChallengesFixture {
 			this.announcements.add(source);
 		}
 		// Both sockets share the port, so the OS may deliver a unicast to either one
-		else if ((channel == this.responder || arrival == Arrival.UNICAST) && decoded instanceof Decoded.Challenge challenge) {
+		else if ((channel == this.responder || arrival == Arrival.UNICAST)
+				&& decoded instanceof Decoded.Challenge challenge) {
 			this.receivedChallenges.add(received);
 			if (challenge.node().equals(NODE) && this.respondingRoutes.contains(arrival)) {
 				respond(channel, challenge, source);

@@ -81,7 +81,8 @@ class DialRuleTests {
 		this.timer.setRejectedExecutionHandler(new ScheduledThreadPoolExecutor.DiscardPolicy());
 		willAnswer((invocation) -> {
 			byte[] datagram = invocation.getArgument(1);
-			return this.sentChallenges.add((Decoded.Challenge) this.format.newDecoder().decode(datagram, datagram.length));
+			return this.sentChallenges
+				.add((Decoded.Challenge) this.format.newDecoder().decode(datagram, datagram.length));
 		}).given(this.channel).send(any(), any());
 		willAnswer((invocation) -> invocation.getArgument(1) != null && this.dialled.add(invocation.getArgument(1)))
 			.given(this.links)
@@ -147,7 +148,9 @@ class DialRuleTests {
 		willDoNothing().given(this.channel).wakeUp();
 		Decoded.Response response = challengeAndCreateResponse();
 		this.rule.linked(link("10.0.0.2", true));
-		assertThat(this.challenges.complete(response)).as("the challenge is no longer pending after the node has linked").isFalse();
+		assertThat(this.challenges.complete(response))
+			.as("the challenge is no longer pending after the node has linked")
+			.isFalse();
 	}
 
 	@Test
@@ -226,7 +229,8 @@ class DialRuleTests {
 	}
 
 	private void connect(NodeName name, InetSocketAddress announcing) {
-		this.rule.connect(member(name, announcing), 0, (reason, description) -> this.refused.add(reason + ": " + description));
+		this.rule.connect(member(name, announcing), 0,
+				(reason, description) -> this.refused.add(reason + ": " + description));
 	}
 
 	private static Member member(NodeName name, InetSocketAddress announcing) {

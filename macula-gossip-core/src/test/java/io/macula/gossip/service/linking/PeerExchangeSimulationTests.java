@@ -49,7 +49,9 @@ class PeerExchangeSimulationTests {
 				List<Node> pair = cluster.cuts().remove(random.nextInt(cluster.cuts().size()));
 				boolean shared = pair.get(0).neighbours().stream().anyMatch(pair.get(1)::isLinkedWith);
 				cluster.run(SETTLE_INTERVALS);
-				assertThat(!shared || pair.get(0).isLinkedWith(pair.get(1))).as("nodes %s link again after their outage if they share a neighbour", pair).isTrue();
+				assertThat(!shared || pair.get(0).isLinkedWith(pair.get(1)))
+					.as("nodes %s link again after their outage if they share a neighbour", pair)
+					.isTrue();
 			}
 		});
 	}

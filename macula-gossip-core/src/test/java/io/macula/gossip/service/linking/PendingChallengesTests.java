@@ -45,7 +45,9 @@ class PendingChallengesTests extends ChallengesFixture {
 		assertThat(challengeUntilResponse(unusedAddress())).isEqualTo(NODE + " at 127.0.0.1 port 4711");
 		Received challenge = this.receivedChallenges.remove();
 		assertThat(challenge.arrival()).isEqualTo(Arrival.UNICAST);
-		assertThat(((Decoded.Challenge) challenge.decoded()).key()).as("the retry at the gossip port uses the second key").isEqualTo(1);
+		assertThat(((Decoded.Challenge) challenge.decoded()).key())
+			.as("the retry at the gossip port uses the second key")
+			.isEqualTo(1);
 	}
 
 	@Test
@@ -63,7 +65,8 @@ class PendingChallengesTests extends ChallengesFixture {
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 		List<Integer> multicastKeys = new ArrayList<>();
 		int direct = 0;
-		for (Received challenge = this.receivedChallenges.poll(); challenge != null; challenge = this.receivedChallenges.poll()) {
+		for (Received challenge = this.receivedChallenges.poll(); challenge != null; challenge = this.receivedChallenges
+			.poll()) {
 			if (challenge.arrival() == Arrival.GROUP) {
 				multicastKeys.add(((Decoded.Challenge) challenge.decoded()).key());
 			}
@@ -97,7 +100,8 @@ class PendingChallengesTests extends ChallengesFixture {
 		InetSocketAddress announcing = announce();
 		PendingChallenges challenges = challengesWithTestClock();
 		for (int i = 0; i < ChallengeSender.FALLBACK_PER_SECOND_AND_HOST + 1; i++) {
-			challenges.challenge(NodeName.of("slow" + i + "@127.0.0.1"), LOOPBACK, announcing, recordingCallback(challenges));
+			challenges.challenge(NodeName.of("slow" + i + "@127.0.0.1"), LOOPBACK, announcing,
+					recordingCallback(challenges));
 		}
 		for (int i = 0; i < ChallengeSender.FALLBACK_PER_SECOND_AND_HOST + 1; i++) {
 			assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
@@ -114,9 +118,11 @@ class PendingChallengesTests extends ChallengesFixture {
 		InetSocketAddress announcing = announce();
 		PendingChallenges challenges = challengesWithTestClock(KEYS, Duration.ofMinutes(1));
 		for (int i = 0; i < 2 * ChallengeSender.DIRECT_PER_SECOND_AND_HOST; i++) {
-			challenges.challenge(NodeName.of("forged" + i + "@127.0.0.1"), LOOPBACK, announcing, recordingCallback(challenges));
+			challenges.challenge(NodeName.of("forged" + i + "@127.0.0.1"), LOOPBACK, announcing,
+					recordingCallback(challenges));
 		}
-		Awaitility.await("challenges above the unicast rate limit are sent by multicast").until(() -> count(Arrival.GROUP) > 0);
+		Awaitility.await("challenges above the unicast rate limit are sent by multicast")
+			.until(() -> count(Arrival.GROUP) > 0);
 		assertThat(count(Arrival.DIRECT)).isLessThanOrEqualTo(ChallengeSender.DIRECT_PER_SECOND_AND_HOST);
 		challenges.close();
 	}

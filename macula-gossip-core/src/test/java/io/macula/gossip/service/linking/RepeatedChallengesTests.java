@@ -63,7 +63,8 @@ class RepeatedChallengesTests {
 	void listen() throws Exception {
 		willAnswer((invocation) -> {
 			byte[] datagram = invocation.getArgument(1);
-			return this.sentChallenges.add((Decoded.Challenge) this.format.newDecoder().decode(datagram, datagram.length));
+			return this.sentChallenges
+				.add((Decoded.Challenge) this.format.newDecoder().decode(datagram, datagram.length));
 		}).given(this.channel).send(argThat((to) -> to.getPort() == SOCKET.getPort()), any());
 		willAnswer((invocation) -> this.woken = true).given(this.channel).wakeUp();
 		willAnswer((invocation) -> {

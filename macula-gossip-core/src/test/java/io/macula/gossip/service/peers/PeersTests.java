@@ -32,7 +32,8 @@ class PeersTests extends AbstractPeersTests {
 		assertThat(this.resolved).hasValue(before + 1);
 		this.names.put("gossip", List.of("10.0.0.2"));
 		this.peers.refresh();
-		assertThat(this.resolved).as("only a peer's first address triggers a notification, not a later change").hasValue(before + 1);
+		assertThat(this.resolved).as("only a peer's first address triggers a notification, not a later change")
+			.hasValue(before + 1);
 		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.2", 45892), at("10.0.0.9", 7));
 	}
 

@@ -68,9 +68,13 @@ class UnicastReplyTests extends AbstractPeersTests {
 			sent.add(exchange(one, "10.0.0.1", other, "10.0.0.2", second * SECOND)
 					+ exchange(other, "10.0.0.2", one, "10.0.0.1", second * SECOND));
 		}
-		assertThat(sent.subList(0, 2)).as("extra replies are sent until both nodes have confirmed that they are reachable").contains(3);
+		assertThat(sent.subList(0, 2))
+			.as("extra replies are sent until both nodes have confirmed that they are reachable")
+			.contains(3);
 		assertThat(sent.subList(3, 50)).containsOnly(2);
-		assertThat(sent.subList(50, 100)).as("the nodes occasionally send extra replies to confirm reachability again").contains(3).allMatch((count) -> count <= 4);
+		assertThat(sent.subList(50, 100)).as("the nodes occasionally send extra replies to confirm reachability again")
+			.contains(3)
+			.allMatch((count) -> count <= 4);
 		assertThat(sent.stream().filter((count) -> count > 2)).hasSizeLessThan(8);
 	}
 
@@ -101,7 +105,8 @@ class UnicastReplyTests extends AbstractPeersTests {
 		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 2 * SECOND);
 		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));
 		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 9 * SECOND);
-		assertThat(this.peers.targets(0)).as("replies stop once the second node on that host has gone silent").containsExactly(at("10.0.0.9", 7));
+		assertThat(this.peers.targets(0)).as("replies stop once the second node on that host has gone silent")
+			.containsExactly(at("10.0.0.9", 7));
 	}
 
 	@Test

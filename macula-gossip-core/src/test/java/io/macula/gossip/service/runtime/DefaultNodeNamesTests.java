@@ -74,7 +74,8 @@ class DefaultNodeNamesTests {
 	}
 
 	private NodeName acquire(String application, String address) throws UnknownHostException {
-		return this.names.acquire(DefaultNodeNames.base(application, 4711, UNKNOWN_PID_NAMESPACE), InetAddress.getByName(address));
+		return this.names.acquire(DefaultNodeNames.base(application, 4711, UNKNOWN_PID_NAMESPACE),
+				InetAddress.getByName(address));
 	}
 
 }

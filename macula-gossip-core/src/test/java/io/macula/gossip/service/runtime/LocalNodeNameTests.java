@@ -72,7 +72,9 @@ class LocalNodeNameTests {
 		assertThat(outdated(0, ETH0, ETH1)).isFalse();
 		assertThat(outdated(1, at("eth0", "192.168.1.18"), ETH1)).isTrue();
 		assertThat(outdated(1)).isFalse();
-		assertThat(outdated(1, at("eth2", "192.168.1.18"))).as("the name is also outdated if the new address is on another interface").isTrue();
+		assertThat(outdated(1, at("eth2", "192.168.1.18")))
+			.as("the name is also outdated if the new address is on another interface")
+			.isTrue();
 	}
 
 	@Test

@@ -80,7 +80,8 @@ class NetworkMonitorTests {
 		willThrow(new OutOfMemoryError()).given(this.log).error(any(), any());
 		this.monitor.start();
 		this.monitor.wakeUp();
-		assertThat(this.polls.tryAcquire(2, 20, TimeUnit.SECONDS)).as("the monitor polls again after the failure").isTrue();
+		assertThat(this.polls.tryAcquire(2, 20, TimeUnit.SECONDS)).as("the monitor polls again after the failure")
+			.isTrue();
 		then(this.log).should(atLeastOnce()).error(any(), any(OutOfMemoryError.class));
 	}
 
@@ -92,7 +93,9 @@ class NetworkMonitorTests {
 		this.polls.acquire();
 		this.monitor.close();
 		this.polls.drainPermits();
-		assertThat(this.polls.tryAcquire(2, 1, TimeUnit.SECONDS)).as("at most one poll, already in progress, runs after close()").isFalse();
+		assertThat(this.polls.tryAcquire(2, 1, TimeUnit.SECONDS))
+			.as("at most one poll, already in progress, runs after close()")
+			.isFalse();
 	}
 
 	private boolean poll() {

@@ -90,7 +90,8 @@ class ReceivingThreadTests {
 			return null;
 		});
 		this.thread.start();
-		Awaitility.await("the thread keeps receiving with its interrupt flag cleared").until(() -> this.rounds.get() > 2);
+		Awaitility.await("the thread keeps receiving with its interrupt flag cleared")
+			.until(() -> this.rounds.get() > 2);
 	}
 
 	@Test

@@ -60,8 +60,8 @@ class SpringBoot3Tests {
 	}
 
 	@Test
-	void loadBalancerShouldChooseOnlyReadyInstances(@Autowired LoadBalancerClient loadBalancer, @Autowired DiscoveryClient discovery,
-			@Autowired HealthEndpoint health) {
+	void loadBalancerShouldChooseOnlyReadyInstances(@Autowired LoadBalancerClient loadBalancer,
+			@Autowired DiscoveryClient discovery, @Autowired HealthEndpoint health) {
 		URI uri = URI.create("http://127.0.0.1:7001");
 		GossipTestNode orders = this.network.addInstance("orders", uri);
 		assertThat(discovery.getInstances("orders")).hasSize(1);

@@ -105,7 +105,8 @@ class ThreadContractTests {
 						"remote at once", "handler", "granted", "job", "RPC", "publish", "call"));
 			assertThat(seen.remove("local at once")).containsExactly("ann, plug-in");
 			assertThat(seen)
-				.allSatisfy((code, contexts) -> assertThat(contexts).as("user and class loader seen by '%s'", code).containsExactly("nobody, application"));
+				.allSatisfy((code, contexts) -> assertThat(contexts).as("user and class loader seen by '%s'", code)
+					.containsExactly("nobody, application"));
 			assertThat(Thread.getAllStackTraces().keySet())
 				.filteredOn(
 						(thread) -> !before.contains(thread) && thread.getName().matches("(gossip|macula)-(?!test).*"))

@@ -64,8 +64,8 @@ class TwoInstancesTests {
 	void eventShouldReachTheOtherInstance() {
 		first.getBean(ClusterEventPublisher.class).publish(new PriceChanged("ACME", 42));
 		Awaitility.await()
-			.untilAsserted(() -> assertThat(second.getBean(Shop.class).changes)
-				.containsExactly(new PriceChanged("ACME", 42)));
+			.untilAsserted(
+					() -> assertThat(second.getBean(Shop.class).changes).containsExactly(new PriceChanged("ACME", 42)));
 	}
 
 	@Test

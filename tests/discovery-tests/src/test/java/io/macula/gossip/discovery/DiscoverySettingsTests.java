@@ -71,7 +71,8 @@ class DiscoverySettingsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "label=default order, eureka-instance.invalid", "macula.gossip.discovery.order=-1, 127.0.0.1" })
-	void whenEurekaAlsoListsTheServiceShouldUseTheClientThatIsOrderedFirst(String property, String host) throws IOException {
+	void whenEurekaAlsoListsTheServiceShouldUseTheClientThatIsOrderedFirst(String property, String host)
+			throws IOException {
 		HttpServer eureka = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		eureka.createContext("/", DiscoverySettingsTests::sendRegistry);
 		eureka.start();

@@ -61,9 +61,7 @@ class ElixirInstanceTests {
 				assertThat(client.get().uri("http://prices/").retrieve().body(String.class)).isEqualTo("Elixir");
 			}
 			// Shorter than the 30 s after which a down node is forgotten
-			Awaitility.await()
-				.atMost(Duration.ofSeconds(10))
-				.until(() -> discovery.getInstances("prices").isEmpty());
+			Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> discovery.getInstances("prices").isEmpty());
 		}
 	}
 

@@ -67,12 +67,14 @@ class RestartIntegrationTests {
 		Awaitility.await().atMost(START_UP).until(() -> cluster.getConnected().size() == 2);
 		try (Load load = loadOn(1)) {
 			load.awaitAnswersOnlyFrom("steady");
-			assertThat(load.distinctOutcomes()).as("an instance that is warming up gets no requests").containsOnly("steady");
+			assertThat(load.distinctOutcomes()).as("an instance that is warming up gets no requests")
+				.containsOnly("steady");
 			other.writeLine("ready");
 			load.awaitAnswersOnlyFrom("steady", "other");
 
 			other.signal("STOP");
-			assertThat(cluster.drain(Duration.ofMillis(200))).as("a frozen node cannot acknowledge the drain").isFalse();
+			assertThat(cluster.drain(Duration.ofMillis(200))).as("a frozen node cannot acknowledge the drain")
+				.isFalse();
 			load.awaitAnswersOnlyFrom("steady");
 			other.signal("CONT");
 			load.awaitAnswersOnlyFrom("steady", "other");

@@ -84,11 +84,13 @@ class ContainerNetworksIntegrationTests {
 				&& this.cluster.sees(this.onBoth, this.onRight, this.alsoOnBoth)
 				&& this.cluster.sees(this.alsoOnBoth, this.onLeft, this.onRight, this.onBoth));
 		String otherName = this.onBoth.nodeName();
-		assertThat(otherName).as("the node is renamed after its remaining address").endsWith("@" + this.right.addressOf(this.onBoth));
+		assertThat(otherName).as("the node is renamed after its remaining address")
+			.endsWith("@" + this.right.addressOf(this.onBoth));
 		this.left.connect(this.onBoth, address);
 		backAt = Instant.now();
 		awaitAll();
-		assertThat(this.onBoth.nodeName()).as("the node keeps its new name when the first network returns").isEqualTo(otherName);
+		assertThat(this.onBoth.nodeName()).as("the node keeps its new name when the first network returns")
+			.isEqualTo(otherName);
 		assertThat(this.onLeft.seen()).containsExactly(name + " is down: UNRESPONSIVE", otherName + " is up");
 		assertThat(this.onLeft.timeOf(otherName + " is up")).isBefore(backAt.plus(TWO_INTERVALS));
 		assertThat(this.onRight.seen()).containsExactly(name + " is down: LINK_CLOSED", otherName + " is up");
@@ -101,7 +103,8 @@ class ContainerNetworksIntegrationTests {
 			String linkedOverLeft = other.nodeName();
 			List<String> seen = this.onBoth.seenOf(linkedOverLeft);
 			assertThat(seen).hasSize(2).last().isEqualTo(linkedOverLeft + " is up");
-			assertThat(seen.get(0)).as("the link is closed by failure detection or by the rename, whichever comes first")
+			assertThat(seen.get(0))
+				.as("the link is closed by failure detection or by the rename, whichever comes first")
 				.isIn(linkedOverLeft + " is down: STOPPED", linkedOverLeft + " is down: UNRESPONSIVE");
 		}
 	}

@@ -78,7 +78,8 @@ class ContainerPeersIntegrationTests {
 			assertThat(second.seen()).containsExactly(first.nodeName() + " is up", filtered.nodeName() + " is up");
 			assertThat(filtered.seen()).containsExactlyInAnyOrder(first.nodeName() + " is up",
 					second.nodeName() + " is up");
-			assertThat(filter.dropped()).as("multicast datagrams dropped to or from the filtered container").isPositive();
+			assertThat(filter.dropped()).as("multicast datagrams dropped to or from the filtered container")
+				.isPositive();
 		}
 	}
 

@@ -67,12 +67,15 @@ class DashboardAppearanceTests {
 		this.browser.open(LinkedNodes.address(this.nodes.start("page", 0)) + "actuator/gossipdashboard");
 		for (String background : List.of("--page", "--card")) {
 			for (String text : List.of("--text", "--quiet", "--down")) {
-				assertThat(contrast(text, background)).as("contrast of %s on %s", text, background).isGreaterThanOrEqualTo(4.5);
+				assertThat(contrast(text, background)).as("contrast of %s on %s", text, background)
+					.isGreaterThanOrEqualTo(4.5);
 			}
 		}
 		for (String colour : List.of("--self", "--up", "--suspected", "--down")) {
-			assertThat(contrast("--on-colour", colour)).as("contrast of text on %s", colour).isGreaterThanOrEqualTo(4.5);
-			assertThat(contrast(colour, "--card")).as("contrast of a shape in %s on a card", colour).isGreaterThanOrEqualTo(3);
+			assertThat(contrast("--on-colour", colour)).as("contrast of text on %s", colour)
+				.isGreaterThanOrEqualTo(4.5);
+			assertThat(contrast(colour, "--card")).as("contrast of a shape in %s on a card", colour)
+				.isGreaterThanOrEqualTo(3);
 		}
 		assertThat(contrast("--border", "--card")).isGreaterThanOrEqualTo(3);
 	}

@@ -62,7 +62,8 @@ class MultiProcessTests {
 		killed.kill();
 		await(() -> this.processes.stream()
 			.allMatch((process) -> process.events().contains(killed.name() + " is down: SILENT")));
-		assertThat(Duration.ofNanos(System.nanoTime() - killedAt)).as("a killed node is detected within four intervals, plus polling time")
+		assertThat(Duration.ofNanos(System.nanoTime() - killedAt))
+			.as("a killed node is detected within four intervals, plus polling time")
 			.isLessThan(INTERVAL.multipliedBy(4).plusSeconds(2));
 		await(this::isFullyConnected);
 

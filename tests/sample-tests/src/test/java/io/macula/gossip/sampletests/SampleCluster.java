@@ -94,12 +94,15 @@ public final class SampleCluster implements AfterTestExecutionCallback {
 			Map<String, Boolean> up = new HashMap<>();
 			for (Event event : container.events()) {
 				boolean before = up.getOrDefault(event.node(), false);
-				assertThat(event.change().equals("up")).as("up and down events alternate in container %s: %s", container.getContainerId(), event)
+				assertThat(event.change().equals("up"))
+					.as("up and down events alternate in container %s: %s", container.getContainerId(), event)
 					.isNotEqualTo(before);
 				up.put(event.node(), !before);
 			}
 			up.values().removeIf((value) -> !value);
-			assertThat(container.up()).as("the endpoint of container %s agrees with its events", container.getContainerId()).isEqualTo(up.keySet());
+			assertThat(container.up())
+				.as("the endpoint of container %s agrees with its events", container.getContainerId())
+				.isEqualTo(up.keySet());
 		}
 	}
 

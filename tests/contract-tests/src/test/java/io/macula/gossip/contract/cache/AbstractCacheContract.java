@@ -110,9 +110,12 @@ abstract class AbstractCacheContract {
 			assertDrops(subject, "a", way.clears() || subject.hasWriter(), () -> {
 				long sent = Changes.sent(this.sender.context);
 				TestTransactions.commit(() -> way.evict(this.sender.context, this.sender.cache(subject), "a"));
-				assertThat(Changes.sent(this.sender.context) - sent).as("%s: evictions sent for %s", subject, way).isOne();
+				assertThat(Changes.sent(this.sender.context) - sent).as("%s: evictions sent for %s", subject, way)
+					.isOne();
 			});
-			assertThat(Changes.sent(this.receiver.context)).as("%s: the receiver sends no eviction back after %s", subject, way).isEqualTo(echoes);
+			assertThat(Changes.sent(this.receiver.context))
+				.as("%s: the receiver sends no eviction back after %s", subject, way)
+				.isEqualTo(echoes);
 		});
 	}
 
@@ -320,9 +323,12 @@ abstract class AbstractCacheContract {
 					.until(() -> applied.isDone() || evictionWaitsInAStore());
 			});
 			evictions.forEach(CompletableFuture::join);
-			assertThat(this.receiver.effects.get(subject).take()).as("%s: a remote eviction does not call the cache writer", subject)
+			assertThat(this.receiver.effects.get(subject).take())
+				.as("%s: a remote eviction does not call the cache writer", subject)
 				.doesNotContain("delete", "deleteAll");
-			assertThat(this.receiver.cache(subject).get("a", String.class)).as("%s: an entry that was loading during %s is dropped", subject, way).isNull();
+			assertThat(this.receiver.cache(subject).get("a", String.class))
+				.as("%s: an entry that was loading during %s is dropped", subject, way)
+				.isNull();
 		}
 	}
 
@@ -350,9 +356,13 @@ abstract class AbstractCacheContract {
 		cache.put(OTHER, "other");
 		this.receiver.effects.get(subject).take();
 		deliver(change);
-		assertThat(this.receiver.effects.get(subject).take()).as("%s: side effects on the receiver of evicting key %s", subject, key).isEmpty();
-		assertThat(cache.get(key, String.class)).as("%s: the receiver drops the entry for key %s", subject, key).isNull();
-		assertThat(cache.get(OTHER, String.class)).as("%s: an unrelated entry on the receiver after evicting key %s", subject, key)
+		assertThat(this.receiver.effects.get(subject).take())
+			.as("%s: side effects on the receiver of evicting key %s", subject, key)
+			.isEmpty();
+		assertThat(cache.get(key, String.class)).as("%s: the receiver drops the entry for key %s", subject, key)
+			.isNull();
+		assertThat(cache.get(OTHER, String.class))
+			.as("%s: an unrelated entry on the receiver after evicting key %s", subject, key)
 			.isEqualTo(all ? null : "other");
 	}
 

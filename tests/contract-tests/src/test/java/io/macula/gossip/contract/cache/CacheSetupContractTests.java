@@ -142,8 +142,8 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@MethodSource("unwrappable")
-	void whenAManagerOrCacheCannotBeWrappedShouldLeaveItUnchangedAndWarn(CacheManager manager, String subject, String reason,
-			CapturedOutput output) {
+	void whenAManagerOrCacheCannotBeWrappedShouldLeaveItUnchangedAndWarn(CacheManager manager, String subject,
+			String reason, CapturedOutput output) {
 		ApplicationContext context = start(manager, PRICES, DIRECT);
 		assertThat(prices(context)).isSameAs(manager.getCache("prices"));
 		assertThat(Warnings.in(output)).filteredOn((line) -> !line.contains("Assuming"))
@@ -177,7 +177,8 @@ class CacheSetupContractTests {
 
 	@Test
 	void whenAManagerResetsItsCachesShouldSendAnEvictionForEach() {
-		assumeThat(ClassUtils.hasMethod(CaffeineCacheManager.class, "resetCaches")).as("this Spring version has CaffeineCacheManager.resetCaches()")
+		assumeThat(ClassUtils.hasMethod(CaffeineCacheManager.class, "resetCaches"))
+			.as("this Spring version has CaffeineCacheManager.resetCaches()")
 			.isTrue();
 		ApplicationContext context = start(new CaffeineCacheManager("prices", "rates"), ALL, DIRECT);
 		context.getBean(CaffeineCacheManager.class).resetCaches();
@@ -236,7 +237,8 @@ class CacheSetupContractTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.cache.type=caffeine", "spring.cache.type=simple",
 			"spring.main.lazy-initialization=true" })
-	void whenAnInstanceClearsAllCachesShouldAlsoClearRemotelyAListedCacheItNeverUsed(String property, CapturedOutput output) {
+	void whenAnInstanceClearsAllCachesShouldAlsoClearRemotelyAListedCacheItNeverUsed(String property,
+			CapturedOutput output) {
 		String[] properties = { PRICES + ",usres", DIRECT, property };
 		CacheManager manager = this.cluster.start(Annotated.class, this.cluster::control, properties)
 			.getBean("cacheManager", CacheManager.class);

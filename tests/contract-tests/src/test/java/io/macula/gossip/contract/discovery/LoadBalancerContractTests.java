@@ -104,9 +104,9 @@ class LoadBalancerContractTests {
 				Awaitility.await()
 					.atMost(Duration.ofSeconds(20))
 					.ignoreExceptions()
-					.untilAsserted(
-							() -> assertThat(call(caller, service, setup)).as("servers that responded for %s (reactive: %s)", service, reactive)
-								.matches(setup.responses()));
+					.untilAsserted(() -> assertThat(call(caller, service, setup))
+						.as("servers that responded for %s (reactive: %s)", service, reactive)
+						.matches(setup.responses()));
 			}
 			assertThat(caller.getBean(DiscoveryClient.class).getInstances("joined-" + setup)).hasSize(3)
 				.hasOnlyElementsOfType(GossipServiceInstance.class);

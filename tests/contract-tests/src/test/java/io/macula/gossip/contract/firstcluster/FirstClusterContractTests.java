@@ -304,7 +304,8 @@ class FirstClusterContractTests {
 			}
 			return null;
 		});
-		return DynamicTest.dynamicTest(name, () -> assertThat(result).as("scenario '%s' passes", name).succeedsWithin(Duration.ofMinutes(5)));
+		return DynamicTest.dynamicTest(name,
+				() -> assertThat(result).as("scenario '%s' passes", name).succeedsWithin(Duration.ofMinutes(5)));
 	}
 
 	private interface Step {

@@ -135,8 +135,8 @@ class InMemoryFirstClusterContractTests {
 			PEERS,         peers,         ${MACULA_GOSSIP_PEERS},      0
 			PEERS,         port,          45900,                       0
 			""")
-	void whenAnEmptyEnvironmentVariableHidesAValueShouldLogTheVariableOnce(String variable, String property, String value, int lines,
-			CapturedOutput output) {
+	void whenAnEmptyEnvironmentVariableHidesAValueShouldLogTheVariableOnce(String variable, String property,
+			String value, int lines, CapturedOutput output) {
 		withEmptyVariable(variable, property, value).run((context) -> {
 			assertThat(context).hasNotFailed();
 			assertThat(lines(output, "is empty")).hasSize(lines)
@@ -154,7 +154,8 @@ class InMemoryFirstClusterContractTests {
 	}
 
 	@Test
-	void whenEnvironmentVariableNamesAreUsedAsPropertiesShouldSuggestTheCorrectNames(CapturedOutput output) throws IOException {
+	void whenEnvironmentVariableNamesAreUsedAsPropertiesShouldSuggestTheCorrectNames(CapturedOutput output)
+			throws IOException {
 		List<String> properties = SettingNames.all();
 		String[] variables = properties.stream()
 			.map((name) -> variable(name) + (name.endsWith("metadata") ? "_ZONE=x" : "=x"))

@@ -105,7 +105,8 @@ class JobCallerContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void whenTheLeaderRestartsWithTheSameNameShouldSkipTheNodeDownListenerAndLogWhy(boolean survivorLeads, CapturedOutput output) {
+	void whenTheLeaderRestartsWithTheSameNameShouldSkipTheNodeDownListenerAndLogWhy(boolean survivorLeads,
+			CapturedOutput output) {
 		ApplicationContext first = start(Application.class);
 		ApplicationContext second = start(Departures.class);
 		NodeName name = Cluster.service(first).getNodeName();

@@ -60,7 +60,8 @@ class LostLeaderContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "annotation", "interface" })
-	void whenTheLeaderCrashesBehindAFirewallTheSuccessorShouldRunTheListenersLeaderOnlyCall(String listener) throws Exception {
+	void whenTheLeaderCrashesBehindAFirewallTheSuccessorShouldRunTheListenersLeaderOnlyCall(String listener)
+			throws Exception {
 		ApplicationProcess leader = start(1, listener);
 		ApplicationProcess follower = start(2, listener);
 		awaitPortOfLeader(follower);
@@ -91,7 +92,8 @@ class LostLeaderContractTests {
 	}
 
 	private static void awaitPortOfLeader(ApplicationProcess follower) {
-		Awaitility.await("the follower knows the leader's link port").until(() -> follower.ask("knows-port").equals("true"));
+		Awaitility.await("the follower knows the leader's link port")
+			.until(() -> follower.ask("knows-port").equals("true"));
 	}
 
 	@ImportAutoConfiguration({ GossipAutoConfiguration.class, GossipLeaderAutoConfiguration.class })

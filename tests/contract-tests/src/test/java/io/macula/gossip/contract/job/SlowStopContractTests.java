@@ -134,7 +134,8 @@ class SlowStopContractTests {
 				: this.cluster.startCandidate(BatchWorker.class, beans, scheduler.property)) {
 			Awaitility.await().untilTrue(this.work.begun);
 			int before = this.work.otherRuns.get();
-			Awaitility.await("the other job keeps running beside the worker").until(() -> this.work.otherRuns.get() > before + 2);
+			Awaitility.await("the other job keeps running beside the worker")
+				.until(() -> this.work.otherRuns.get() > before + 2);
 		}
 		assertThat(output).doesNotContain(WAITING);
 		assertThat(Warnings.in(output)).isEmpty();

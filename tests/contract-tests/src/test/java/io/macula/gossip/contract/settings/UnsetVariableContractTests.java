@@ -106,7 +106,8 @@ class UnsetVariableContractTests {
 	void whenATestUsesTheRealNetworkAnUnsetVariableShouldFailAtStartUp(String name) {
 		assertThatException()
 			.isThrownBy(() -> load(OnTheRealNetwork.class, Stream.of("macula.gossip." + name + "=" + UNSET),
-					(context) -> assertThat(context).as("the context must not start with an unresolved %s", name).isNull()))
+					(context) -> assertThat(context).as("the context must not start with an unresolved %s", name)
+						.isNull()))
 			.withStackTraceContaining("PRODUCTION_VALUE");
 	}
 
@@ -127,7 +128,8 @@ class UnsetVariableContractTests {
 				(context) -> assertThat(context.getBean("gossipHealthGroupMonitor")).isInstanceOf(Lifecycle.class));
 		assertThatException()
 			.isThrownBy(() -> load(WithALateVariable.class, Stream.of("macula.gossip.leader.enabled=${LEADER}"),
-					(context) -> assertThat(context).as("the context must not start while ignoring leader.enabled").isNull()))
+					(context) -> assertThat(context).as("the context must not start while ignoring leader.enabled")
+						.isNull()))
 			.withStackTraceContaining("leader.enabled");
 	}
 

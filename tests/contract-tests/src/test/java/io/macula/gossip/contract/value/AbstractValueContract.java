@@ -95,8 +95,8 @@ abstract class AbstractValueContract {
 
 	@ParameterizedTest(name = "{0}")
 	@CsvFileSource(resources = "/values.csv")
-	void sendingAValueShouldGiveTheResultListedInTheTable(String name, String result, String jackson2, String bareJackson2,
-			String jackson30, CapturedOutput output) throws InterruptedException {
+	void sendingAValueShouldGiveTheResultListedInTheTable(String name, String result, String jackson2,
+			String bareJackson2, String jackson30, CapturedOutput output) throws InterruptedException {
 		String expected = (JACKSON_2 && jackson2 != null) ? jackson2 : result;
 		expected = (JACKSON_2 && this.mapper != null && bareJackson2 != null) ? bareJackson2 : expected;
 		expected = (!JACKSON_2 && PackageVersion.VERSION.getMinorVersion() == 0 && jackson30 != null) ? jackson30
@@ -110,7 +110,9 @@ abstract class AbstractValueContract {
 					&& Set.of("lost", "equal", "only the receiver warns").contains(actual);
 			results.add((noWarningNeeded && expected.equals("warns")) ? expected : actual);
 		}
-		assertThat(results).withFailMessage("%s: expected the result '%s' as event, message and response, but got %s", name, expected, results)
+		assertThat(results)
+			.withFailMessage("%s: expected the result '%s' as event, message and response, but got %s", name, expected,
+					results)
 			.containsOnly(expected);
 	}
 

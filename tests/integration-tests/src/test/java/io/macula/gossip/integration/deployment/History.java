@@ -86,9 +86,13 @@ final class History {
 			}
 			else if (run.process() != before.process()) {
 				long skipped = Math.max(0, Math.round((double) (run.begin() - before.begin()) / SECOND) - 1);
-				assertThat(run.begin()).as(() -> "a run starts only after the previous run has ended\n" + run.process().log()).isGreaterThan(before.end());
+				assertThat(run.begin())
+					.as(() -> "a run starts only after the previous run has ended\n" + run.process().log())
+					.isGreaterThan(before.end());
 
-				assertThat(skipped).as(() -> "runs skipped during a handover without a fault\n" + before.process().log() + run.process().log())
+				assertThat(skipped)
+					.as(() -> "runs skipped during a handover without a fault\n" + before.process().log()
+							+ run.process().log())
 					.isLessThanOrEqualTo(1);
 				count("orderly handovers", 1);
 				count("runs skipped in orderly handovers", skipped);
@@ -103,7 +107,9 @@ final class History {
 			Run before = runs.get(i - 1);
 			Run run = runs.get(i);
 			if (isFaultFree(before.begin(), run.begin())) {
-				assertThat(run.begin()).as(() -> "a run starts only after the previous run has ended\n" + run.process().log()).isGreaterThan(before.end());
+				assertThat(run.begin())
+					.as(() -> "a run starts only after the previous run has ended\n" + run.process().log())
+					.isGreaterThan(before.end());
 				if (others.stream()
 					.anyMatch((other) -> other.process() != before.process() && other.begin() > before.begin()
 							&& other.begin() < before.end())) {
@@ -126,7 +132,9 @@ final class History {
 		count("daily runs", runs.size());
 		for (Run run : runs) {
 			long joined = this.joined.get(run.process());
-			assertThat(runs).as(() -> "the daily job does not run again on an instance that saw an earlier run\n" + run.process().log())
+			assertThat(runs)
+				.as(() -> "the daily job does not run again on an instance that saw an earlier run\n"
+						+ run.process().log())
 				.noneMatch((earlier) -> earlier.begin() > joined && earlier.begin() < run.begin()
 						&& isFaultFree(earlier.begin(), earlier.begin()));
 		}
@@ -185,7 +193,9 @@ final class History {
 				last = Long.parseLong(report[2]) + (report[0].equals("missed") ? last : 0);
 			}
 		}
-		assertThat(last).as(() -> "number of the last event from %s that %s received or reported as missed\n%s".formatted(name, receiver.name(), receiver.log()))
+		assertThat(last)
+			.as(() -> "number of the last event from %s that %s received or reported as missed\n%s".formatted(name,
+					receiver.name(), receiver.log()))
 			.isEqualTo(sender.reports("published").size());
 	}
 

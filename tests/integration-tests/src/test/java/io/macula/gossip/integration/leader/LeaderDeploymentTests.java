@@ -91,17 +91,13 @@ class LeaderDeploymentTests {
 		awaitFollower(start(LongJob.class, "second", "spring.task.scheduling.pool.size=2"));
 		CompletableFuture<Void> closed = CompletableFuture.runAsync(first::close);
 		// Shorter than the 20 s after which a handover stops waiting for a job
-		Awaitility.await()
-			.atMost(Duration.ofSeconds(10))
-			.until(() -> runs.contains("short on second"));
+		Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> runs.contains("short on second"));
 		assertThat(closed).isNotDone();
 		Awaitility.await().during(Duration.ofSeconds(1)).until(() -> !runs.contains("long begins on second"));
 
 		mayEnd.release();
 		// Shorter than the 20 s after which the shutdown stops waiting for a job
-		Awaitility.await()
-			.atMost(Duration.ofSeconds(10))
-			.until(() -> runs.contains("long begins on second"));
+		Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> runs.contains("long begins on second"));
 		assertThat(runs).containsSubsequence("long ends on first", "long begins on second");
 		closed.join();
 	}
@@ -120,9 +116,7 @@ class LeaderDeploymentTests {
 		}
 		awaitSkipped(second, 4);
 		// Each poll pauses both nodes for a garbage collection
-		Awaitility.await()
-			.pollInterval(Duration.ofMillis(100))
-			.until(() -> {
+		Awaitility.await().pollInterval(Duration.ofMillis(100)).until(() -> {
 			System.gc();
 			return generations.get(0).get() == null && generations.get(1).get() == null;
 		});

@@ -56,7 +56,8 @@ class LeaderIntegrationTests {
 			.sorted(Comparator.comparingLong((run) -> run[0]))
 			.toList();
 		for (int i = 1; i < runs.size(); i++) {
-			assertThat(runs.get(i)[0]).as("run %d starts after the previous run has ended", i).isGreaterThan(runs.get(i - 1)[1]);
+			assertThat(runs.get(i)[0]).as("run %d starts after the previous run has ended", i)
+				.isGreaterThan(runs.get(i - 1)[1]);
 		}
 		assertThat(runs(fourth)).isEmpty();
 

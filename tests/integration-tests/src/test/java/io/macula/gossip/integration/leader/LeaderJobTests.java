@@ -62,9 +62,7 @@ class LeaderJobTests {
 		awaitRuns(second, "construct", "daily on scheduling-1", "ready", "runner");
 		second.getBean(Leadership.class).yield();
 		// Shorter than the handover timeout of 20 s
-		Awaitility.await()
-			.atMost(Duration.ofSeconds(10))
-			.until(first.getBean(Leadership.class)::isLeader);
+		Awaitility.await().atMost(Duration.ofSeconds(10)).until(first.getBean(Leadership.class)::isLeader);
 		awaitRuns(first, "construct", "daily on scheduling-1", "ready", "runner");
 	}
 
@@ -87,14 +85,10 @@ class LeaderJobTests {
 		Leadership second = this.cluster.start("orders", Jobs.class, LEADER, "macula.gossip.interval=30s")
 			.getBean(Leadership.class);
 		// Shorter than the next announcement of the new instance, after 30 s
-		Awaitility.await()
-			.atMost(Duration.ofSeconds(10))
-			.until(() -> second.getLeader().isPresent());
+		Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> second.getLeader().isPresent());
 		first.close();
 		// Shorter than the handover timeout (20 s) and the joining period (60 s)
-		Awaitility.await()
-			.atMost(Duration.ofSeconds(10))
-			.until(second::isLeader);
+		Awaitility.await().atMost(Duration.ofSeconds(10)).until(second::isLeader);
 	}
 
 	@Test

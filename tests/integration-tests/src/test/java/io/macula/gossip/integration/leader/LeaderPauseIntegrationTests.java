@@ -120,7 +120,8 @@ class LeaderPauseIntegrationTests {
 			Awaitility.await()
 				.until(() -> this.leader.printed("down").size() == stops
 						&& this.leader.printed("job").size() > runs + 1);
-			assertThat(this.leader.printed("down")).as("each stopped follower is reported as a graceful departure").containsOnly("true");
+			assertThat(this.leader.printed("down")).as("each stopped follower is reported as a graceful departure")
+				.containsOnly("true");
 			assertThat(this.leader.log()).doesNotContain("no longer the leader");
 		}
 	}

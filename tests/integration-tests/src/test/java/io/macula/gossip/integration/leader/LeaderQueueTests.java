@@ -100,9 +100,7 @@ class LeaderQueueTests {
 
 	private static void sendUntil(List<Integer> sent, BooleanSupplier done) {
 		// Shorter than the 20 s after which a handover stops waiting for a listener
-		Awaitility.await()
-			.atMost(Duration.ofSeconds(10))
-			.pollInterval(Duration.ofMillis(10)).until(() -> {
+		Awaitility.await().atMost(Duration.ofSeconds(10)).pollInterval(Duration.ofMillis(10)).until(() -> {
 			new JmsTemplate(CONNECTIONS).convertAndSend("orders", sent.size());
 			sent.add(sent.size());
 			return done.getAsBoolean();

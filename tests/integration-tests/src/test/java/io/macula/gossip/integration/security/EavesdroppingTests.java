@@ -99,7 +99,8 @@ class EavesdroppingTests {
 			.getBean(GossipClusterService.class);
 		this.cluster.startUnconnected("orders", Application.class, behindAProxy());
 		Awaitility.await().until(() -> firstBytes.size() >= 6);
-		assertThat(firstBytes).as("every record is a TLS handshake (22) or a TLS alert (21)").isSubsetOf((byte) 22, (byte) 21);
+		assertThat(firstBytes).as("every record is a TLS handshake (22) or a TLS alert (21)")
+			.isSubsetOf((byte) 22, (byte) 21);
 		assertThat(first.getConnected()).isEmpty();
 	}
 
