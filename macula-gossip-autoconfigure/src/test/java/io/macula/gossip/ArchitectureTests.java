@@ -56,7 +56,7 @@ class ArchitectureTests {
 		.describe("a value of the root package that depends only on the JDK", ArchitectureTests::isPlainValue);
 
 	@Test
-	void protocolShouldDependOnlyOnJdkAndValueTypes() {
+	void announcementAndMembershipPackagesShouldDependOnlyOnJdkAndValueTypes() {
 		check(ArchRuleDefinition.classes()
 			.that()
 			.resideInAnyPackage(ROOT + ".announcement..", ROOT + ".membership..")
@@ -121,13 +121,13 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void handshakeAndEpmdShouldNotDependOnLinksOrEachOther() {
+	void handshakeAndEpmdPackagesShouldNotDependOnOtherDistributionPackages() {
 		checkDependsOnNoOtherDistributionPackage("handshake");
 		checkDependsOnNoOtherDistributionPackage("epmd");
 	}
 
 	@Test
-	void socketsAndLinksShouldNotDependOnSpring() {
+	void multicastAndDistributionPackagesShouldNotDependOnSpring() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.resideInAnyPackage(ROOT + ".multicast..", ROOT + ".distribution..")
@@ -195,11 +195,11 @@ class ArchitectureTests {
 	}
 
 	/**
-	 * {@link PackageScan} is exempt, because it loads only classes that its scan has
-	 * found.
+	 * {@link PackageScan} may load classes by name, because it loads only classes that it
+	 * has found on the class path.
 	 */
 	@Test
-	void classLookUpByNameShouldBeLimitedToOptionalClassAndPackageScan() {
+	void onlyOptionalClassAndPackageScanShouldLoadClassesByName() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.doNotBelongToAnyOf(OptionalClass.class, PackageScan.class)
@@ -232,7 +232,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void nodeComponentsShouldNotDependOnLinkLayer() {
+	void processAndLinkPackagesShouldNotDependOnTheLinkLayerType() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.resideInAnyPackage(ROOT + ".distribution.process", ROOT + ".distribution.link")
@@ -242,8 +242,8 @@ class ArchitectureTests {
 	}
 
 	/**
-	 * Reads the sources, because class files show neither Javadoc links nor inlined
-	 * constants.
+	 * This test reads the source files, because class files do not show imports that are
+	 * used only for Javadoc links or inlined constants.
 	 */
 	@Test
 	void sourcesShouldNotImportFromHigherLayers() throws IOException {
@@ -261,7 +261,7 @@ class ArchitectureTests {
 			try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.java")) {
 				for (Path file : files) {
 					assertThat(imported.matcher(Files.readString(file)).results().map((match) -> match.group(1)))
-						.as("imports of %s", file)
+						.as("%s imports only from its own layer and lower layers", file)
 						.isSubsetOf(allowed);
 				}
 			}
@@ -278,7 +278,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void rulesShouldApplyToProductionClasses() {
+	void architectureRulesShouldBeCheckedAgainstProductionClasses() {
 		assertThat(CLASSES.contain(NodeName.class)).isTrue();
 		assertThat(isPlainValue(CLASSES.get(NodeName.class))).isTrue();
 		assertThat(isPlainValue(CLASSES.get(NodeUpEvent.class))).isFalse();

@@ -15,7 +15,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that the table of call errors in {@code docs/messages.md} lists every
- * {@link CallException.Reason} and the side on which it occurs.
+ * {@link CallException.Reason} and where it occurs: on the caller, in transit or on the
+ * called node.
  */
 class DocumentedCallErrorsTests {
 
@@ -24,7 +25,7 @@ class DocumentedCallErrorsTests {
 	private static final Pattern REASON = Pattern.compile("`([A-Z_]+)`");
 
 	@Test
-	void errorTableShouldListEveryReasonWithItsSide() throws IOException {
+	void callErrorTableShouldListEveryReasonAndWhereItOccurs() throws IOException {
 		Map<String, String> documented = new TreeMap<>();
 		ROW.matcher(Files.readString(Path.of("..", "docs", "messages.md")))
 			.results()

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DocumentedManifestsTests {
 
 	@Test
-	void quotedManifestsShouldMatchTheirFiles() throws IOException {
+	void kubernetesManifestsInTheDocsShouldMatchTheSampleFiles() throws IOException {
 		String manifests = read("sample-app/kubernetes/service.yaml") + read("sample-app/kubernetes/member.yaml");
 		List<String> quoted = Pattern.compile("```yaml\\n(.*?)```", Pattern.DOTALL)
 			.matcher(read("docs/kubernetes.md"))

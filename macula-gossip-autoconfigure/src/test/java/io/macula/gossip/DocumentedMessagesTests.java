@@ -37,7 +37,10 @@ class DocumentedMessagesTests {
 
 	private static final Pattern EXPLANATION = Pattern.compile("\"explanation\": \\[\\n\\s*\"(.*)\"");
 
-	/** The results of received announcements that are not refusals. */
+	/**
+	 * The results that do not mean that a received announcement was refused. The
+	 * documented table of refusal reasons omits them.
+	 */
 	private static final Set<AnnouncementResult> NOT_REFUSED = EnumSet.of(AnnouncementResult.ACCEPTED,
 			AnnouncementResult.PROOF, AnnouncementResult.OWN);
 
@@ -46,7 +49,7 @@ class DocumentedMessagesTests {
 	private final String document = read(DOCUMENT);
 
 	@TestFactory
-	Stream<DynamicTest> everyQuotedMessageShouldExistInTheCode() {
+	Stream<DynamicTest> everyMessageQuotedInTheDocsShouldExistInTheCode() {
 		List<String> quotes = Stream.of(rows("| Message |"), rows("| Report |"))
 			.flatMap(List::stream)
 			.flatMap((cell) -> Stream.of(cell.split("; or ")))
@@ -56,7 +59,7 @@ class DocumentedMessagesTests {
 	}
 
 	@Test
-	void quotedExplanationShouldExistInTheCode() {
+	void endpointExplanationQuotedInTheDocsShouldExistInTheCode() {
 		Matcher explanation = EXPLANATION.matcher(this.document);
 		assertThat(explanation.find()).isTrue();
 		String[] parts = explanation.group(1).split("(?<=Z): ");
@@ -90,7 +93,7 @@ class DocumentedMessagesTests {
 	}
 
 	@Test
-	void unknownMessageShouldBeDetected() {
+	void whenAQuotedMessageIsNotInTheCodeShouldNotFindAMatch() {
 		assertThat(found("EPMD at … does not know a node")).isFalse();
 		assertThat(found("its host … is known here")).isFalse();
 	}
@@ -108,7 +111,7 @@ class DocumentedMessagesTests {
 	 */
 	private List<String> rows(String heading) {
 		int start = this.document.indexOf("\n" + heading);
-		assertThat(start).as(heading).isNotNegative();
+		assertThat(start).as("troubleshooting.md has a table that starts with %s", heading).isNotNegative();
 		int end = this.document.indexOf("\n\n", start);
 		return ROW.matcher(this.document.substring(start, (end < 0) ? this.document.length() : end))
 			.results()

@@ -19,8 +19,8 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that code written against the first release still compiles and has the same
- * effect.
+ * Tests that code written against the API of the first release still compiles and behaves
+ * as it did in that release.
  */
 @SuppressWarnings("deprecation")
 class FirstReleaseApiTests {
@@ -30,7 +30,7 @@ class FirstReleaseApiTests {
 	private final GossipClusterBuilder builder = new GossipClusterBuilder(new ThreadPoolTaskScheduler());
 
 	@Test
-	void deprecatedConstructorsShouldCreateTheSameValues() {
+	void deprecatedConstructorsShouldCreateTheSameValuesAsTheirReplacements() {
 		InetAddress address = InetAddress.getLoopbackAddress();
 		InetSocketAddress group = new InetSocketAddress(address, 1);
 		Instant now = Instant.now();

@@ -46,7 +46,7 @@ class PublishedJavadocTests {
 				}
 			}
 		}
-		assertThat(excluded).as("sourceFileExcludes in %s/pom.xml", module)
+		assertThat(excluded).as("sourceFileExcludes in %s/pom.xml matches exactly the @Internal types", module)
 			.containsExactlyInAnyOrderElementsOf(internal);
 	}
 

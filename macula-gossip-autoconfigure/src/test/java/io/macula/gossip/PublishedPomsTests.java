@@ -67,7 +67,7 @@ class PublishedPomsTests {
 
 	@Test
 	void publishedModulesShouldDependOnlyOnSpringBoot() {
-		published().forEach((name, pom) -> assertThat(dependencies(pom)).as(name)
+		published().forEach((name, pom) -> assertThat(dependencies(pom)).as("group IDs of the required dependencies of %s", name)
 			.isNotEmpty()
 			.allMatch((group) -> List.of("io.macula", "org.springframework", "org.springframework.boot")
 				.contains(group)));
@@ -131,7 +131,8 @@ class PublishedPomsTests {
 	}
 
 	/**
-	 * Return the text of an element, with the names of its children if it has some.
+	 * Return the content of an XML element as a string for comparison. Each child element
+	 * appears as {@code name(content)}.
 	 */
 	private static String text(Node node) {
 		StringBuilder text = new StringBuilder();
