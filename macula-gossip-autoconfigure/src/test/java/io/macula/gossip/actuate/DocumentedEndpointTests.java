@@ -37,19 +37,22 @@ class DocumentedEndpointTests {
 
 	private static final Pattern ROW = Pattern.compile("(?m)^\\| `([\\w.\\[\\]]+)` \\|(.*)");
 
-	/** Matches a field of a list's items, such as {@code `.name`}, in that list's row. */
+	/**
+	 * Matches a field name such as {@code `.name`}. The documentation uses this form for
+	 * the fields of a list's elements.
+	 */
 	private static final Pattern ITEM_FIELD = Pattern.compile("`(\\.\\w+)`");
 
 	private final List<String> unknown = new ArrayList<>();
 
 	@Test
-	void exampleShouldShowOnlyExistingFields() throws IOException {
+	void jsonExampleOnOperationsPageShouldShowOnlyExistingFields() throws IOException {
 		check(json("docs/operations.md"), GossipDescriptor.class);
 		assertThat(this.unknown).isEmpty();
 	}
 
 	@Test
-	void diagnosisExampleShouldShowOnlyExistingFields() throws IOException {
+	void jsonExampleOnTroubleshootingPageShouldShowOnlyExistingFields() throws IOException {
 		check(json("docs/troubleshooting.md"), NodeDescriptor.class);
 		assertThat(this.unknown).isEmpty();
 	}
@@ -71,7 +74,7 @@ class DocumentedEndpointTests {
 	}
 
 	@Test
-	void referenceShouldListEveryField() throws IOException {
+	void operationsPageShouldListEveryEndpointField() throws IOException {
 		assertThat(documented("Each cluster has these fields:"))
 			.containsExactlyElementsOf(fields(ClusterDescriptor.class));
 		assertThat(documented("`GET /actuator/gossip/{cluster}/{node}`:"))
@@ -79,7 +82,7 @@ class DocumentedEndpointTests {
 	}
 
 	@Test
-	void unknownFieldShouldBeDetected() {
+	void whenAJsonExampleHasAnUnknownFieldShouldDetectIt() {
 		check(Map.of("clusters", Map.of("default", Map.of("members", List.of(Map.of("name", "a@b", "host", "b"))))),
 				GossipDescriptor.class);
 		assertThat(this.unknown).containsExactly("MemberDescriptor.host");

@@ -32,7 +32,7 @@ class GossipEndpointTests {
 	}
 
 	@Test
-	void shouldDescribeClusterInFull() {
+	void clusterDescriptorShouldContainStatusInterfacesPeersAndMembers() {
 		GossipEndpoint.ClusterDescriptor cluster = this.endpoint.cluster("default");
 		assertThat(cluster.node()).isEqualTo("self@127.0.0.1");
 		assertThat(cluster.group()).isEqualTo("230.1.1.251:45892");
@@ -81,7 +81,7 @@ class GossipEndpointTests {
 	}
 
 	@Test
-	void shouldAnnounceOnlyInRunningClusters() {
+	void announceOperationShouldSendAnnouncementsOnlyInRunningClusters() {
 		assertThat(this.endpoint.announce().announced()).containsExactly("default");
 		then(this.service).should().broadcastNow();
 		then(this.stopped).should(never()).broadcastNow();

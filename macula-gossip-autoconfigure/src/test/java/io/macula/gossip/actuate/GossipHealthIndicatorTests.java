@@ -24,7 +24,7 @@ class GossipHealthIndicatorTests {
 	private static final InetSocketAddress GROUP = new InetSocketAddress("230.1.1.251", 45892);
 
 	@Test
-	void whenAloneAndHealthyShouldBeUp() {
+	void whenServiceRunsWithoutOtherNodesOrProblemsShouldBeUp() {
 		Health health = health(service(true), 0);
 		assertThat(health.getStatus()).isEqualTo(Status.UP);
 		assertThat(health.getDetails()).containsEntry("cluster", "default")

@@ -99,7 +99,7 @@ class GossipMetricsTests {
 	}
 
 	@Test
-	void departuresShouldBeCountedUnlessThisNodeHasStopped() {
+	void departuresMeterShouldIgnoreDownEventsCausedByStoppingTheLocalNode() {
 		List<FunctionCounter> series = Stream.of("true", "false")
 			.map((graceful) -> this.registry.get("macula.gossip.departures")
 				.tag("graceful", graceful)
@@ -143,7 +143,7 @@ class GossipMetricsTests {
 	}
 
 	@Test
-	void shouldCountUnconnectedNodesByReason() {
+	void shouldCountConnectionRefusalsByReason() {
 		given(this.service.getLinkStatistics())
 			.willReturn(new LinkStatistics(0, 0, Duration.ZERO, Map.of(ConnectRefusal.WRONG_HOST, 7L), 0));
 		assertThat(refusals("wrong_host")).isEqualTo(7);

@@ -54,7 +54,7 @@ class MessageObservationsTests {
 	}
 
 	@Test
-	void shouldObserveCallUntilResponse() {
+	void callObservationShouldStopWhenTheResponseArrives() {
 		CompletableFuture<String> response = new CompletableFuture<>();
 		assertThat(this.observations.call("default", NODE, "prices", () -> response)).isSameAs(response);
 		assertThat(this.observed).isEmpty();
@@ -81,7 +81,7 @@ class MessageObservationsTests {
 	}
 
 	@Test
-	void whenHandlerNamesExceedHundredShouldTagThemAsOther() throws Exception {
+	void whenMoreThan100HandlerNamesAreUsedShouldTagFurtherNamesAsOther() throws Exception {
 		for (int i = 0; i < 101; i++) {
 			this.observations.call("default", NODE, "name" + i, () -> CompletableFuture.completedFuture(1));
 		}

@@ -32,7 +32,7 @@ class NonBlockingQueriesTests {
 	}
 
 	@Test
-	void whenStateIsLockedShouldStillAnswerHealthEndpointMetersAndQueries() throws Exception {
+	void whenAnotherThreadHoldsTheStateLockShouldNotBlockStatusQueries() throws Exception {
 		GossipClusterService node = this.cluster.start("a@127.0.0.1",
 				(builder) -> builder.interval(Duration.ofSeconds(5)));
 		GossipClusterService other = this.cluster.start("b@127.0.0.1",
