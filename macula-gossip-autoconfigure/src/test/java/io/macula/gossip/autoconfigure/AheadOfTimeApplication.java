@@ -5,8 +5,9 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * The application that {@link AheadOfTimeTests} processes. It is a top-level class so
- * that Spring can find the generated code by its name.
+ * The application that {@link AheadOfTimeTests} processes ahead of time. It must be a
+ * top-level class, because Spring finds the generated code by the application's class
+ * name.
  */
 @Configuration(proxyBeanMethods = false)
 @ImportAutoConfiguration({ GossipAutoConfiguration.class, GossipEndpointAutoConfiguration.class,

@@ -80,7 +80,7 @@ class AheadOfTimeTests {
 	}
 
 	@Test
-	void whenBuildTimePropertyDiffersAtRunTimeShouldWarnAndHonourEnabledFlag() throws Exception {
+	void whenPropertiesChangeAfterAotProcessingShouldLogHowEachChangeIsHandled() throws Exception {
 		process();
 		compile();
 		assertThat(startUpLog("--macula.gossip.auto-startup=false", "--macula.gossip.cache.names[0]=prices",

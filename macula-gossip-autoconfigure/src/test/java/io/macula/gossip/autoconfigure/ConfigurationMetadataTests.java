@@ -45,7 +45,7 @@ class ConfigurationMetadataTests {
 	@Test
 	void everyPropertyDescriptionShouldBeASentence() {
 		assertThat(list("properties")).hasSizeGreaterThan(13)
-			.allSatisfy((property) -> assertThat((String) property.get("description")).as("%s", property.get("name"))
+			.allSatisfy((property) -> assertThat((String) property.get("description")).as("description of property %s", property.get("name"))
 				.isNotBlank()
 				.endsWith(".")
 				.doesNotStartWith("The ")
@@ -60,8 +60,9 @@ class ConfigurationMetadataTests {
 	}
 
 	/**
-	 * The configuration processor cannot read Javadoc from another jar, so the additional
-	 * metadata file repeats that Javadoc.
+	 * The configuration processor cannot read Javadoc from the core jar, so the
+	 * additional metadata file contains a copy of that Javadoc. This test keeps the copy
+	 * in sync.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "LinkSettings,distribution", "FailureDetectionSettings,failure-detection" })
@@ -90,7 +91,8 @@ class ConfigurationMetadataTests {
 	}
 
 	/**
-	 * {@code addr} is excluded, because its default depends on the protocol.
+	 * The comparison omits the {@code addr} property, because its default depends on the
+	 * protocol.
 	 */
 	@Test
 	void documentedDefaultsShouldEqualActualDefaults() {
@@ -108,11 +110,11 @@ class ConfigurationMetadataTests {
 	}
 
 	@Test
-	void whenPropertyHasNoDefaultShouldDescribeUnsetBehaviour() {
+	void whenPropertyHasNoDefaultItsDescriptionShouldSayWhatHappensIfNotSet() {
 		assertThat(gossipProperties()).filteredOn((property) -> property.get("defaultValue") == null)
 			.filteredOn((property) -> !isCollection(property) && property.get("deprecation") == null)
 			.isNotEmpty()
-			.allSatisfy((property) -> assertThat((String) property.get("description")).as("%s", property.get("name"))
+			.allSatisfy((property) -> assertThat((String) property.get("description")).as("description of property %s", property.get("name"))
 				.containsIgnoringCase("if not set")
 				.doesNotContain("By default"));
 	}
@@ -120,7 +122,7 @@ class ConfigurationMetadataTests {
 	@Test
 	void everyGroupDescriptionShouldBeASentence() {
 		assertThat(list("groups")).hasSizeGreaterThan(4)
-			.allSatisfy((group) -> assertThat((String) group.get("description")).as("%s", group.get("name"))
+			.allSatisfy((group) -> assertThat((String) group.get("description")).as("description of property group %s", group.get("name"))
 				.isNotBlank()
 				.endsWith("."));
 	}
@@ -132,7 +134,7 @@ class ConfigurationMetadataTests {
 			if (((String) property.get("type")).startsWith("io.macula.gossip.")) {
 				enums++;
 				Object[] constants = Class.forName((String) property.get("type")).getEnumConstants();
-				assertThat(valuesFor(property.get("name"))).as("%s", property.get("name"))
+				assertThat(valuesFor(property.get("name"))).as("value hints of property %s", property.get("name"))
 					.containsExactlyElementsOf(
 							Stream.of(constants).map(ConfigurationMetadataTests::kebabCase).toList());
 			}

@@ -36,8 +36,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * Tests the warnings and errors for common configuration mistakes. The settings are
- * loaded as from real files and environment variables.
+ * Tests the warnings and errors for common configuration mistakes. The tests use the same
+ * property sources as Spring Boot does for files and environment variables.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class ConfigurationMistakesTests {
@@ -73,13 +73,13 @@ class ConfigurationMistakesTests {
 	@ValueSource(strings = { "secret={cipher}AQBhush", "secret=ENC(hush)", "secret=${sm://hush}", "secret=${sm@hush}",
 			"secret=@hush.key@", "secret=#{hush}", "distribution.cookie={cipher}hush",
 			"distribution.accepted-cookies[0]={{hush}}", "distribution.accepted-cookies=old,ENC(hush)" })
-	void whenAKeyWasNotDecryptedShouldWarnWithoutShowingIt(String line) {
+	void whenSecretOrCookieIsStillEncryptedShouldWarnWithoutRevealingIt(String line) {
 		properties(line)
 			.run((context) -> assertThat(this.output).contains("was not decrypted or resolved").doesNotContain("hush"));
 	}
 
 	@Test
-	void whenVariableIsUnsetShouldReportItWithoutTheKey() {
+	void whenSecretContainsAnUnresolvedPlaceholderShouldFailWithoutRevealingSecret() {
 		SpringApplication application = new SpringApplication(GossipAutoConfiguration.class);
 		application.setWebApplicationType(WebApplicationType.NONE);
 		assertThatException().isThrownBy(
@@ -90,7 +90,7 @@ class ConfigurationMistakesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "secret=${KEY}", "accepted-secrets=${KEY}", "distribution.accepted-cookies[0]=${KEY}" })
-	void whenKeyFromVariableContainsPlaceholderShouldFailWithoutRevealingKey(String line) {
+	void whenSecretFromEnvironmentContainsAPlaceholderShouldFailWithoutRevealingSecret(String line) {
 		environment(properties(line), Map.of("KEY", "ab${hush}cd")).run((context) -> {
 			assertThat(context).getFailure().hasRootCauseInstanceOf(GossipConfigurationException.class);
 			for (Throwable cause = context.getStartupFailure(); cause != null; cause = cause.getCause()) {
@@ -100,7 +100,7 @@ class ConfigurationMistakesTests {
 	}
 
 	@Test
-	void whenTheVariableComesFromAFileOrSystemPropertyShouldNotWarn() {
+	void whenSecretVariableIsDefinedAsAPropertyShouldNotWarn() {
 		assertThat(
 				warnings(properties("secret=${MACULA_GOSSIP_SECRET}").withPropertyValues("MACULA_GOSSIP_SECRET=hush")))
 			.isEmpty();
@@ -108,7 +108,7 @@ class ConfigurationMistakesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "hush,hush", "hush\n" })
-	void whenAcceptedSecretsAreSplitOrTrimmedShouldSuggestIndexedVariable(String value) {
+	void whenAcceptedSecretsVariableHasACommaOrLineBreakShouldSuggestIndexedVariable(String value) {
 		assertThat(warnings(environment(this.contextRunner,
 				Map.of("MACULA_GOSSIP_SECRET", "new", "MACULA_GOSSIP_ACCEPTEDSECRETS", value))))
 			.singleElement()
@@ -118,7 +118,7 @@ class ConfigurationMistakesTests {
 	}
 
 	@Test
-	void whenAcceptedSecretIsIndexedShouldNotSplitOrTrimIt() {
+	void whenAcceptedSecretComesFromAnIndexedVariableShouldNotSplitOrTrimIt() {
 		environment(this.contextRunner,
 				Map.of("MACULA_GOSSIP_SECRET", "new", "MACULA_GOSSIP_ACCEPTEDSECRETS_0", "a,b\n"))
 			.run((context) -> assertThat(context.getBean(GossipProperties.class).getAcceptedSecrets())
@@ -126,7 +126,7 @@ class ConfigurationMistakesTests {
 	}
 
 	@Test
-	void whenVariableIsUnsetInAnApplicationsTestShouldOnlyWarn() {
+	void whenVariableIsUnsetInATestContextShouldWarnInsteadOfFailing() {
 		assertThat(warnings(properties("secret=${UNSET}").withInitializer(
 				(context) -> new QuietTestsContextCustomizerFactory().createContextCustomizer(getClass(), List.of())
 					.customizeContext(context, null))))
@@ -148,7 +148,7 @@ class ConfigurationMistakesTests {
 	@ValueSource(strings = { "secret: 01234567012345670", "secret: 1_234_567", "secret: 1234e5",
 			"distribution.cookie: 0x1234", "metadata: { version: 1.10 }", "metadata.country: NO",
 			"metadata.version: &v 1.10", "secret: s\n  accepted-secrets: [a, 01234567]", "port: 012345" })
-	void whenYamlConvertsAValueShouldSayToQuoteIt(String line) {
+	void whenYamlParserAltersAnUnquotedValueShouldSuggestQuotingIt(String line) {
 		assertThat(warnings(yaml(line))).singleElement()
 			.asString()
 			.contains("quotes", "application.yml")
@@ -156,7 +156,7 @@ class ConfigurationMistakesTests {
 	}
 
 	@Test
-	void whenJsonConvertsAValueShouldSayToQuoteIt() {
+	void whenJsonParserAltersAnUnquotedValueShouldSuggestQuotingIt() {
 		assertThat(warnings(json("{\"macula\":{\"gossip\":{\"metadata\":{\"a\":1.10,\"b\":1.5}}}}"))).singleElement()
 			.asString()
 			.contains("metadata.a", "quotes");
@@ -170,12 +170,12 @@ class ConfigurationMistakesTests {
 			secret=\\u00a0hush            | starts with a non-breaking space
 			secret="hush"                 | quotes
 			""")
-	void whenKeyHasStrayCharactersShouldWarn(String line, String problem) {
+	void whenSecretOrCookieHasSurroundingWhitespaceOrQuotesShouldWarn(String line, String problem) {
 		assertThat(warnings(properties(line))).singleElement().asString().contains(problem).doesNotContain("hush");
 	}
 
 	@Test
-	void whenKeyHasWhitespaceShouldNotTrimIt() {
+	void whenSecretEndsWithWhitespaceShouldNotTrimIt() {
 		properties("secret=hush ", "accepted-secrets[0]=old ").run((context) -> {
 			assertThat(context.getBean(GossipProperties.class).getSecret()).isEqualTo("hush ");
 			assertThat(context.getBean(GossipProperties.class).getAcceptedSecrets()).containsExactly("old ");
@@ -203,7 +203,7 @@ class ConfigurationMistakesTests {
 	}
 
 	@Test
-	void whenTheOnlyVariableIsMisspeltShouldWarn() {
+	void whenTheOnlyGossipSettingIsAMisspeltEnvironmentVariableShouldWarn() {
 		ApplicationContextRunner runner = new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
 			.withBean(GossipClusterBuilderCustomizer.class, () -> (builder) -> builder.autoStartup(false));
@@ -293,7 +293,7 @@ class ConfigurationMistakesTests {
 
 	@ParameterizedTest
 	@CsvSource({ "ttl=0,45892", "port=45000,45000" })
-	void whenKubernetesHasAServiceWithOurPrefixShouldIgnoreItsVariables(String line, int port) {
+	void whenKubernetesInjectsServiceVariablesWithTheGossipPrefixShouldIgnoreThem(String line, int port) {
 		ApplicationContextRunner pod = environment(properties(line),
 				Map.of("MACULA_GOSSIP_PORT", "udp://10.96.74.138:45892", "MACULA_GOSSIP_PORT_45892_UDP",
 						"udp://10.96.74.138:45892", "MACULA_GOSSIP_PORT_45892_UDP_ADDR", "10.96.74.138",
@@ -306,7 +306,7 @@ class ConfigurationMistakesTests {
 	}
 
 	@Test
-	void whenAFileGivesAnAddressAsThePortShouldFail() {
+	void whenPortInAPropertiesFileIsAUrlShouldFail() {
 		properties("port=udp://10.96.74.138:45892").run((context) -> assertThat(context).hasFailed());
 	}
 

@@ -52,8 +52,8 @@ class ContextTreeTests {
 						assertThat(each.getBean(Listeners.class).fromEventListener)
 							.containsExactly(NodeName.of("second@127.0.0.1"));
 					}
-					// The parent is omitted, because a child's listener bean hides the
-					// parent's bean of the same name
+					// Do not check the parent's GossipListener bean. The child context
+					// has a bean with the same name, which hides it.
 					for (ApplicationContext each : List.of(context, child, grandchild)) {
 						assertThat(each.getBean(Listeners.class).fromGossipListener)
 							.containsExactly(NodeName.of("second@127.0.0.1"));
@@ -64,7 +64,7 @@ class ContextTreeTests {
 	}
 
 	@Test
-	void whenOnlyParentHasListenerShouldDeliverEvents() {
+	void whenOnlyTheParentContextHasAListenerShouldDeliverEventsToIt() {
 		try (AnnotationConfigApplicationContext parent = context(null)) {
 			this.contextRunner.withParent(parent)
 				.run((context) -> whileSecondNodeIsUp(() -> Awaitility.await()
@@ -73,7 +73,7 @@ class ContextTreeTests {
 	}
 
 	@Test
-	void whenChildListenerIsScopedShouldDeliverEachEventOnce() {
+	void whenListenerInChildContextIsPrototypeScopedShouldDeliverEachEventOnce() {
 		this.contextRunner.run((context) -> {
 			try (AnnotationConfigApplicationContext child = context(context.getSourceApplicationContext(),
 					ScopedListener.class)) {
@@ -86,7 +86,7 @@ class ContextTreeTests {
 	}
 
 	@Test
-	void whenChildIsClosedShouldDeliverNoEventsToIt() {
+	void whenChildContextIsClosedShouldDeliverNoEventsToIt() {
 		this.contextRunner.withUserConfiguration(Listeners.class).run((context) -> {
 			AnnotationConfigApplicationContext child = context(context.getSourceApplicationContext());
 			Listeners listeners = child.getBean(Listeners.class);
@@ -118,7 +118,8 @@ class ContextTreeTests {
 	}
 
 	/**
-	 * Records the nodes that come up, through both kinds of listener.
+	 * Records the nodes that come up, using both an {@code @EventListener} method and a
+	 * {@link GossipListener} bean.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	static class Listeners {

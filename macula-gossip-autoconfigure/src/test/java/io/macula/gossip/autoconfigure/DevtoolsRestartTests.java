@@ -53,7 +53,7 @@ class DevtoolsRestartTests {
 	private Path directory;
 
 	@Test
-	void whenRestartedShouldLeaveAndRejoinOnceWithoutLeaks() throws Exception {
+	void whenDevtoolsRestartsTheApplicationShouldRejoinOnceWithoutLeakingThreads() throws Exception {
 		ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
 		scheduler.initialize();
 		GossipClusterService other = other(scheduler);

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link GossipEndpointAutoConfiguration},
  * {@link GossipHealthContributorAutoConfiguration} and
- * {@link GossipMetricsAutoConfiguration}. Each has its own conditions.
+ * {@link GossipMetricsAutoConfiguration}.
  */
 class GossipActuatorAutoConfigurationTests {
 
@@ -56,7 +56,7 @@ class GossipActuatorAutoConfigurationTests {
 	}
 
 	@Test
-	void whenThereAreTwoClustersShouldShowBoth() {
+	void whenThereAreTwoClustersHealthAndEndpointShouldShowBoth() {
 		this.contextRunner.withUserConfiguration(SecondClusterConfiguration.class)
 			.withPropertyValues("management.endpoints.web.exposure.include=gossip")
 			.run((context) -> {

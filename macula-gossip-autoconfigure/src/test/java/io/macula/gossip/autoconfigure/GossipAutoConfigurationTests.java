@@ -132,14 +132,14 @@ class GossipAutoConfigurationTests {
 	}
 
 	@Test
-	void whenTheUserHasAServiceShouldBackOff() {
+	void whenApplicationDefinesAClusterServiceBeanShouldBackOff() {
 		this.contextRunner.withBean("mine", GossipClusterService.class, () -> mock(GossipClusterService.class))
 			.run((context) -> assertThat(context).hasSingleBean(GossipClusterService.class)
 				.doesNotHaveBean("gossipClusterService"));
 	}
 
 	@Test
-	void whenTheUserHasASchedulerShouldUseIt() {
+	void whenApplicationDefinesAGossipTaskSchedulerBeanShouldUseIt() {
 		ThreadPoolTaskScheduler mine = new ThreadPoolTaskScheduler();
 		mine.setThreadNamePrefix("mine-");
 		this.contextRunner.withBean("gossipTaskScheduler", TaskScheduler.class, () -> mine).run((context) -> {
@@ -149,7 +149,7 @@ class GossipAutoConfigurationTests {
 	}
 
 	@Test
-	void whenTheUserCustomizesTheBuilderShouldApplyItAfterTheProperties() {
+	void builderCustomizerShouldBeAppliedAfterTheProperties() {
 		this.contextRunner
 			.withBean(GossipClusterBuilderCustomizer.class,
 					() -> (builder) -> builder.nodeName("mine@127.0.0.1").secret("s"))
@@ -185,7 +185,8 @@ class GossipAutoConfigurationTests {
 	}
 
 	/**
-	 * Covers an application whose executor is a plain JDK one, not a Spring class.
+	 * The application in this test defines its executor as a plain JDK
+	 * {@link ExecutorService}, not as a Spring {@code TaskExecutor}.
 	 */
 	@Test
 	void applicationTasksShouldNotRunOnTheGossipScheduler() {
@@ -199,7 +200,7 @@ class GossipAutoConfigurationTests {
 
 	@Test
 	@Requires(VirtualThreads.class)
-	void whenVirtualThreadsAreEnabledShouldRunTheLoopOnThem() {
+	void whenVirtualThreadsAreEnabledShouldRunTheGossipLoopOnThem() {
 		this.contextRunner.withPropertyValues("spring.threads.virtual.enabled=true").run((context) -> {
 			assertThat(context.getBean(LoopScheduler.class).taskScheduler())
 				.isInstanceOf(SimpleAsyncTaskScheduler.class);
@@ -247,8 +248,8 @@ class GossipAutoConfigurationTests {
 		}
 
 		/**
-		 * Creates a dependency cycle: this listener needs the service, and the service
-		 * needs its listeners.
+		 * This listener depends on the cluster service, which in turn depends on its
+		 * listeners. The context must start despite that cycle.
 		 */
 		@Bean
 		GossipListener gossipListener(GossipClusterService service) {

@@ -54,7 +54,7 @@ class GossipConfigurationFailureAnalyzerTests {
 	}
 
 	@Test
-	void whenBeanIsMissingBecauseGossipIsDisabledShouldReportAction(CapturedOutput output) {
+	void whenServiceBeanIsMissingBecauseGossipIsDisabledShouldSuggestAFix(CapturedOutput output) {
 		SpringApplication application = new SpringApplication(NeedsTheService.class);
 		application.setWebApplicationType(WebApplicationType.NONE);
 		assertThatException().isThrownBy(() -> application.run("--macula.gossip.enabled=false"));
@@ -70,7 +70,7 @@ class GossipConfigurationFailureAnalyzerTests {
 			"leader.Leadership,true,Set macula.gossip.leader.enabled=true",
 			"cache.ClusterCaches,true,Set macula.gossip.cache.names=",
 			"beam.PhoenixPubSub,true,Set macula.gossip.phoenix.pubsub=" })
-	void whenRequiredBeanIsDisabledShouldNameTheProperty(String type, boolean enabled, String advice,
+	void whenRequiredBeanIsDisabledShouldNameThePropertyThatControlsIt(String type, boolean enabled, String advice,
 			CapturedOutput output) throws ClassNotFoundException {
 		ResolvableType wanted = ResolvableType.forClass(Class.forName("io.macula.gossip." + type));
 		SpringApplication application = new SpringApplication(TestConfiguration.class);
@@ -89,7 +89,7 @@ class GossipConfigurationFailureAnalyzerTests {
 	}
 
 	@Test
-	void whenBeanIsMissingForAnotherReasonShouldLeaveAnalysisToSpringBoot(CapturedOutput output) {
+	void whenAutoConfigurationIsAbsentShouldLeaveMissingBeanAnalysisToSpringBoot(CapturedOutput output) {
 		SpringApplication application = new SpringApplication(Needs.class);
 		application.setWebApplicationType(WebApplicationType.NONE);
 		assertThatException().isThrownBy(() -> application.run());
@@ -132,7 +132,7 @@ class GossipConfigurationFailureAnalyzerTests {
 	@Test
 	@EnabledOnOs(value = OS.LINUX,
 			disabledReason = "other systems let a wildcard socket share a port with a specific one")
-	void whenDefaultPortIsInUseShouldReportIt(CapturedOutput output) throws Exception {
+	void whenUdpPortIsInUseShouldReportIt(CapturedOutput output) throws Exception {
 		try (DatagramSocket other = new DatagramSocket(null)) {
 			other.setReuseAddress(false);
 			other.bind(new InetSocketAddress(Loopback.freePort()));
@@ -143,7 +143,7 @@ class GossipConfigurationFailureAnalyzerTests {
 	}
 
 	@Test
-	void whenGroupAddressFamilyIsUnavailableShouldReportIt() throws Exception {
+	void whenMulticastGroupIsIpv6ButJvmIsIpv4OnlyShouldReportSocketFailure() throws Exception {
 		ChildProcess.Result result = ChildProcess
 			.run(ChildProcess.java("-Djava.net.preferIPv4Stack=true", TestConfiguration.class.getName(),
 					"--macula.gossip.addr=ff15::6d61:6375", "--macula.gossip.interfaces=::1"));

@@ -49,7 +49,7 @@ class GossipHandlerTests {
 		.withUserConfiguration(HandlerRecorder.class);
 
 	@Test
-	void methodShouldHandleMessagesSentToItsName() {
+	void annotatedMethodShouldHandleMessagesSentToItsHandlerName() {
 		this.contextRunner.withBean(Prices.class).run((context) -> {
 			assertThat(this.handlers.keySet()).containsExactlyInAnyOrder("prices", "sender", "message", "none", "stage",
 					"from.property");
@@ -105,7 +105,7 @@ class GossipHandlerTests {
 	}
 
 	@Test
-	void whenHandlerNamesAnotherClusterShouldRegisterThere() {
+	void whenHandlerSpecifiesAClusterShouldRegisterItWithThatCluster() {
 		this.contextRunner
 			.withBean("audit", GossipClusterService.class, () -> HandlerRecorder.service("audit", this.auditHandlers),
 					(definition) -> ((AbstractBeanDefinition) definition).setDefaultCandidate(false))
@@ -117,7 +117,7 @@ class GossipHandlerTests {
 	}
 
 	@Test
-	void whenServiceIsUnstubbedMockShouldStart() {
+	void whenServiceIsUnstubbedMockShouldStartTheContext() {
 		new ApplicationContextRunner().withBean(GossipClusterService.class, () -> mock(GossipClusterService.class))
 			.withUserConfiguration(HandlerRecorder.class)
 			.withBean(Prices.class)
@@ -125,7 +125,7 @@ class GossipHandlerTests {
 	}
 
 	@Test
-	void whenMocksHaveNoClusterShouldStart() {
+	void whenSeveralMockedServicesHaveNoClusterNameShouldStartTheContext() {
 		new ApplicationContextRunner()
 			.withBean("one", GossipClusterService.class, () -> mock(GossipClusterService.class))
 			.withBean("other", GossipClusterService.class, () -> mock(GossipClusterService.class))

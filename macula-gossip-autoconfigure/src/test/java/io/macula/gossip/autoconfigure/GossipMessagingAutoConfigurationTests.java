@@ -80,7 +80,7 @@ class GossipMessagingAutoConfigurationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "\1\2\3", "AQID" })
-	void whenMapValueIsTextShouldNotReadItIntoAByteField(String text) {
+	void whenTextIsSentForABinaryFieldShouldRejectTheMessage(String text) {
 		MessageCodec codec = new MessageCodec(new JacksonMessageConverter(JsonMapper.shared()));
 		for (Class<?> type : List.of(Bytes.class, BoxedBytes.class, BufferedBytes.class)) {
 			assertUnreadable(codec, MapTerm.of(AtomTerm.of("data"), BinaryTerm.ofUtf8(text)), type);
@@ -98,7 +98,7 @@ class GossipMessagingAutoConfigurationTests {
 	}
 
 	@Test
-	void whenNumberDoesNotFitShouldNotTruncateIt() {
+	void whenValueHasTheWrongTypeShouldRejectItInsteadOfCoercingIt() {
 		MessageCodec codec = new MessageCodec(new JacksonMessageConverter(JsonMapper.shared()));
 		assertUnreadable(codec, codec.write(new double[] { 1.9 }, true), int[].class);
 		assertUnreadable(codec, codec.write(Map.of("unitPrice", 1.9), true), Price.class);

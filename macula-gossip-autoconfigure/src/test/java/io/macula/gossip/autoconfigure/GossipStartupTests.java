@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests when a {@link GossipClusterService} starts and stops with its application
+ * Tests how a {@link GossipClusterService} follows the lifecycle of its application
  * context.
  */
 class GossipStartupTests {
@@ -55,7 +55,7 @@ class GossipStartupTests {
 	}
 
 	@Test
-	void whenTwoClustersShareGroupPortAndKeyShouldFailAtStartUpEvenIfLazy() {
+	void whenTwoClustersHaveIdenticalSettingsShouldFailAtStartUpDespiteLazyInitialization() {
 		this.contextRunner.withUserConfiguration(SameClusterConfiguration.class)
 			.withInitializer(
 					(context) -> context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
@@ -89,7 +89,8 @@ class GossipStartupTests {
 	}
 
 	/**
-	 * Spring's test framework pauses and restarts cached contexts in this way.
+	 * Spring's test framework calls {@code pause()} and {@code restart()} on cached
+	 * contexts, so the service must support both.
 	 */
 	@Test
 	void whenContextIsPausedAndRestartedShouldRejoin() {
@@ -105,7 +106,7 @@ class GossipStartupTests {
 	}
 
 	@Test
-	void whenAutoStartupIsOffShouldNotStartAfterPause() {
+	void whenAutoStartupIsOffRestartingAPausedContextShouldNotStartTheService() {
 		this.contextRunner.withPropertyValues("macula.gossip.auto-startup=false").run((context) -> {
 			ConfigurableApplicationContext configurable = context.getSourceApplicationContext();
 			configurable.pause();

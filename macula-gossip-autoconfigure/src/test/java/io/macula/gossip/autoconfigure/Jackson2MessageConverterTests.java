@@ -32,7 +32,7 @@ class Jackson2MessageConverterTests {
 	private final MessageCodec codec = new MessageCodec(new Jackson2MessageConverter(null));
 
 	@Test
-	void whenBothVersionsArePresentOnSpringBoot4ShouldUseJackson3() {
+	void whenJackson2And3ArePresentOnSpringBoot4ShouldUseJackson3() {
 		this.contextRunner.run((context) -> assertThat(context.getBean(GossipMessageConverter.class))
 			.isInstanceOf(JacksonMessageConverter.class));
 	}
@@ -59,7 +59,7 @@ class Jackson2MessageConverterTests {
 	}
 
 	@Test
-	void whenValueDoesNotFitItsTypeShouldBeUnreadable() {
+	void whenValueDoesNotMatchTheTargetTypeShouldRejectTheMessage() {
 		assertUnreadable(Map.of("unitPrice", 1.9), Price.class);
 		assertUnreadable(Map.of("unitPrice", "5"), Price.class);
 		assertUnreadable(1, DayOfWeek.class);
@@ -74,7 +74,7 @@ class Jackson2MessageConverterTests {
 	}
 
 	@Test
-	void whenRecordHoldsBytesShouldReadThemBack() {
+	void recordWithAByteArrayShouldRoundTrip() {
 		Blob read = (Blob) this.codec.read(this.codec.write(new Blob(new byte[] { 1, 2, 3 }, null), true), Blob.class);
 		assertThat(read.data()).containsExactly(1, 2, 3);
 	}

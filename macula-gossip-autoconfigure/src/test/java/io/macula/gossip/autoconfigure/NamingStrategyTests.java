@@ -26,8 +26,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
- * Tests for JSON between applications that name their fields differently, with Jackson 2
- * and 3.
+ * Tests that applications with different Jackson property naming strategies can read each
+ * other's JSON. Covers Jackson 2 and 3.
  */
 class NamingStrategyTests {
 
@@ -45,7 +45,7 @@ class NamingStrategyTests {
 
 	@ParameterizedTest
 	@MethodSource("converters")
-	void whenTheSenderHasAnotherStrategyShouldReadEveryField(GossipMessageConverter receiver) throws Exception {
+	void whenSenderUsesADifferentNamingStrategyShouldReadEveryField(GossipMessageConverter receiver) throws Exception {
 		Order order = new Order("o-1", "u", "n", "x", List.of(new Line(995)));
 		Customer customer = new Customer();
 		customer.setFirstName("Ada");
@@ -58,7 +58,7 @@ class NamingStrategyTests {
 
 	@ParameterizedTest
 	@MethodSource("converters")
-	void whenNoFieldMatchesShouldFail(GossipMessageConverter converter) {
+	void whenNoJsonFieldMatchesTheTargetTypeShouldFail(GossipMessageConverter converter) {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> converter.readLeniently(json("{'other':{'unitPrice':1},'more':2}"), Line.class))
 			.withMessageContaining(Line.class.getName());
@@ -68,9 +68,9 @@ class NamingStrategyTests {
 
 	@ParameterizedTest
 	@MethodSource("converters")
-	void whenATypeIsNotReadByItsOwnFieldsShouldAcceptOthers(GossipMessageConverter converter) {
+	void whenTypeUsesJsonAnySetterOrJsonUnwrappedShouldAcceptUndeclaredFields(GossipMessageConverter converter) {
 		assertThat(((Open) converter.read(json("{'other':1}"), Open.class)).rest).containsKey("other");
-		assumeThat(PackageVersion.VERSION.getMinorVersion()).as("@JsonUnwrapped needs Jackson 3.1; see messages.md")
+		assumeThat(PackageVersion.VERSION.getMinorVersion()).as("Jackson is 3.1 or later, which @JsonUnwrapped requires (see docs/messages.md)")
 			.isPositive();
 		assertThat(((Wrapper) converter.read(json("{'firstName':'Ada'}"), Wrapper.class)).customer).isNotNull();
 	}

@@ -34,17 +34,17 @@ class NoWebServerAdviceTests {
 	}
 
 	@Test
-	void whenKeepAliveIsSetShouldLogNoAdvice() {
+	void whenKeepAliveIsSetShouldNotSuggestIt() {
 		assertThat(run("--spring.main.keep-alive=true", "--close").output()).contains("ready").doesNotContain(ADVICE);
 	}
 
 	@Test
-	void whenApplicationHasItsOwnThreadShouldLogNoAdvice() {
+	void whenApplicationHasANonDaemonThreadShouldNotSuggestKeepAlive() {
 		assertThat(run("--thread").output()).contains("ready").doesNotContain(ADVICE);
 	}
 
 	@Test
-	void whenNoClusterRunsShouldLogNoAdvice() {
+	void whenClusterServiceIsNotStartedShouldNotSuggestKeepAlive() {
 		assertThat(run("--macula.gossip.auto-startup=false").output()).contains("ready").doesNotContain(ADVICE);
 	}
 

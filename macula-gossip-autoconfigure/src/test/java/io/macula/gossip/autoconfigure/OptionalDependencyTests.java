@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class OptionalDependencyTests {
 
 	@Test
-	void whenActuatorIsCompleteShouldCreateEndpointHealthAndMetrics() throws Exception {
+	void whenAllActuatorModulesArePresentShouldCreateEndpointHealthAndMetrics() throws Exception {
 		assertThat(beansWithout()).contains("running", "gossipEndpoint", "gossipHealthContributor", "gossipMetrics");
 	}
 

@@ -59,9 +59,11 @@ class PropertyBindingTests {
 
 	PropertyBindingTests() {
 		bind("enabled", "true", (context) -> context.getBean(GossipClusterService.class).isRunning(), true);
-		// These checks need a running service, so `false` is tested elsewhere
+		// Reading the properties back requires a running service, so auto-startup=false
+		// is tested in GossipStartupTests
 		bind("auto-startup", "true", (context) -> service(context).isAutoStartup(), true);
-		// `true` overrides most of these properties, so StandaloneTests covers it
+		// standalone=true would override most of the other properties, so it is tested in
+		// StandaloneTests
 		bind("standalone", "false", (context) -> service(context).isStandalone(), false);
 		bind("addr", "230.1.1.252", setting("group"), new InetSocketAddress(address("230.1.1.252"), PORT));
 		bind("port", PORT, setting("group"), new InetSocketAddress(address("230.1.1.252"), PORT));
@@ -117,9 +119,10 @@ class PropertyBindingTests {
 	}
 
 	@Test
-	void everyPropertyShouldReachRunningService() {
+	void everyPropertyShouldBeAppliedToTheRunningService() {
 		Set<String> names = metadata();
-		// SslBundleLinkTests covers the SSL properties; minimum-peers has its own test
+		// SslBundleLinkTests covers the SSL properties, and a separate test below covers
+		// health.minimum-peers
 		names.remove("distribution.ssl.bundle");
 		names.remove("distribution.ssl.verify-host");
 		names.remove("health.minimum-peers");
@@ -137,13 +140,13 @@ class PropertyBindingTests {
 		this.contextRunner.withPropertyValues(this.bound.values().stream().map(Bound::pair).toArray(String[]::new))
 			.run((context) -> {
 				assertThat(context).hasNotFailed();
-				this.bound.forEach((name, property) -> assertThat(property.read().apply(context)).as(name)
+				this.bound.forEach((name, property) -> assertThat(property.read().apply(context)).as("effective value of property %s", name)
 					.isEqualTo(property.expected()));
 			});
 	}
 
 	@Test
-	void heartbeatModeShouldReachRunningService() {
+	void heartbeatConnectionModeShouldBeAppliedToTheRunningService() {
 		this.contextRunner
 			.withPropertyValues("macula.gossip.connection-mode=heartbeat", "macula.gossip.port=" + PORT,
 					"macula.gossip.interfaces=127.0.0.1", "macula.gossip.ttl=0")

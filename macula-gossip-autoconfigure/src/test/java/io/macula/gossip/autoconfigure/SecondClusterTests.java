@@ -29,7 +29,7 @@ class SecondClusterTests {
 	void twoApplicationsShouldLinkInBothClusters() {
 		this.contextRunner.run((first) -> this.contextRunner.run((second) -> {
 			for (String cluster : new String[] { "gossipClusterService", "audit" }) {
-				Awaitility.await("the applications are linked in the cluster of bean " + cluster)
+				Awaitility.await("both applications are connected to each other through the service bean " + cluster)
 					.until(() -> isConnected(first, second, cluster) && isConnected(second, first, cluster));
 			}
 		}));

@@ -204,8 +204,8 @@ class SecretExposureTests {
 	}
 
 	/**
-	 * Return an endpoint's response as JSON. Also check that it shows ordinary values and
-	 * masks the keys.
+	 * Return an endpoint's response as JSON. Also assert that the JSON shows the node
+	 * name and contains masked values.
 	 */
 	private static String shown(Object response) {
 		String json = new JsonMapper().writeValueAsString(response);

@@ -65,7 +65,7 @@ class SslBundleLinkTests {
 	}
 
 	@Test
-	void applicationsWithTheSameBundleShouldLinkAndRejectOneWithoutTls() throws Exception {
+	void applicationWithAnSslBundleShouldLinkOnlyWithNodesThatUseTls() throws Exception {
 		TestCertificates certificates = TestCertificates.create(this.directory);
 		ApplicationContextRunner secure = secure(certificates);
 		secure.withPropertyValues("macula.gossip.node-name=a@127.0.0.1")
@@ -103,7 +103,7 @@ class SslBundleLinkTests {
 	}
 
 	@Test
-	void whenUpdateHasNoTruststoreShouldKeepPreviousBundle() throws Exception {
+	void whenUpdatedBundleHasNoTruststoreShouldKeepPreviousBundle() throws Exception {
 		ApplicationContextRunner secure = secure(TestCertificates.create(this.directory));
 		secure.withPropertyValues("macula.gossip.node-name=a@127.0.0.1").run((first) -> {
 			SslBundle bundle = first.getBean(SslBundles.class).getBundle("links");
@@ -130,7 +130,7 @@ class SslBundleLinkTests {
 	}
 
 	@Test
-	void whenTheBundleIsMadeOfTrustManagersShouldNeedNoTruststore() throws Exception {
+	void whenBundleProvidesItsOwnTrustManagersShouldNotRequireATruststore() throws Exception {
 		secure(TestCertificates.create(this.directory)).run((context) -> {
 			SslBundle bundle = context.getBean(SslBundles.class).getBundle("links");
 			SslManagerBundle managers = SslManagerBundle.of(bundle.getManagers().getKeyManagerFactory(),
@@ -145,7 +145,7 @@ class SslBundleLinkTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void whenHostsAreVerifiedShouldRequireCertificateForPeerHost() throws Exception {
+	void whenVerifyHostIsEnabledShouldLinkOnlyIfCertificateMatchesTheRemoteHost() throws Exception {
 		TestCertificates certificates = TestCertificates.create(this.directory);
 		ApplicationContextRunner strict = secure(certificates)
 			.withPropertyValues("macula.gossip.distribution.ssl.verify-host=true");
@@ -163,7 +163,7 @@ class SslBundleLinkTests {
 	@ParameterizedTest
 	@CsvSource({ "dns:localhost,true", "dns:other.test,false" })
 	@ExtendWith(OutputCaptureExtension.class)
-	void whenAnErlangNodeIsListedByHostNameShouldVerifyThatName(String hosts, boolean links, CapturedOutput output)
+	void whenErlangNodeIsConfiguredByHostNameShouldLinkOnlyIfItsCertificateHasThatName(String hosts, boolean links, CapturedOutput output)
 			throws Exception {
 		TestCertificates certificates = TestCertificates.create(this.directory);
 		certificates.issue("store", hosts);

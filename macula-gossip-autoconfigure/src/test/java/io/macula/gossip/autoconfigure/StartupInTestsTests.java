@@ -38,7 +38,7 @@ class StartupInTestsTests {
 	}
 
 	@Test
-	void whenTestOptsInShouldStartService() {
+	void whenTestEnablesAutoStartupShouldStartService() {
 		assertThat(isRunningIn(OptInTest.class)).isTrue();
 	}
 
@@ -54,7 +54,7 @@ class StartupInTestsTests {
 	@Requires(NetworkNamespaces.class)
 	@Tag("slow")
 	@Timeout(120)
-	void shouldSendNoPacketsUnlessTestOptsIn() {
+	void shouldSendNoPacketsUnlessTestEnablesAutoStartup() {
 		assertThat(packetsOf(OptInTest.class)).isPositive();
 		assertThat(packetsOf(PlainTest.class)).isZero();
 	}
@@ -117,8 +117,8 @@ class StartupInTestsTests {
 	}
 
 	/**
-	 * A test that does not opt in. Its application's own configuration sets
-	 * {@code auto-startup=true}.
+	 * A test class that does not enable auto-startup itself. Only the application's
+	 * properties file sets {@code auto-startup=true}, which must not start the service.
 	 */
 	@SpringBootTest(classes = Application.class, webEnvironment = WebEnvironment.NONE,
 			properties = "spring.config.location=classpath:quiet-tests/")
@@ -136,7 +136,8 @@ class StartupInTestsTests {
 	}
 
 	/**
-	 * A test that opts in to starting the service.
+	 * A test class that starts the service by setting {@code auto-startup=true} in its
+	 * test properties.
 	 */
 	@SpringBootTest(classes = Application.class, webEnvironment = WebEnvironment.NONE,
 			properties = { "spring.config.location=classpath:quiet-tests/", "macula.gossip.auto-startup=true" })

@@ -43,17 +43,17 @@ class ThreadsTests {
 
 	@Test
 	@Requires(VirtualThreads.class)
-	void whenVirtualThreadsAreEnabledShouldKeepOnlyNetworkThreadsOnPlatform() {
+	void whenVirtualThreadsAreEnabledShouldUsePlatformThreadsOnlyForNetworkIo() {
 		Set<String> platform = threadsOf(this.contextRunner.withPropertyValues("spring.threads.virtual.enabled=true"));
 		assertThat(this.seen).containsOnlyKeys("listener", "handler", "answer")
-			.allSatisfy((what, thread) -> assertThat(thread).as(what).startsWith("VirtualThread"));
+			.allSatisfy((what, thread) -> assertThat(thread).as("thread that ran the %s callback", what).startsWith("VirtualThread"));
 		assertThat(platform).containsExactly("gossip-default-network", "gossip-default-receive", "macula-epmd");
 	}
 
 	@Test
 	void whenVirtualThreadsAreDisabledShouldUsePlatformThreads() {
 		Set<String> platform = threadsOf(this.contextRunner);
-		assertThat(this.seen).allSatisfy((what, thread) -> assertThat(thread).as(what).startsWith("Thread"));
+		assertThat(this.seen).allSatisfy((what, thread) -> assertThat(thread).as("thread that ran the %s callback", what).startsWith("Thread"));
 		assertThat(platform).contains("gossip-default-handler", "gossip-default-receive", "gossip-link");
 	}
 
@@ -64,8 +64,8 @@ class ThreadsTests {
 	private Set<String> threadsOf(ApplicationContextRunner runner) {
 		Set<Thread> before = Thread.getAllStackTraces().keySet();
 		Set<String> names = new TreeSet<>();
-		// The handler waits for this future. A callback added after the response has
-		// arrived would run on the test thread.
+		// The handler delays its response until the test has added its thenRun callback.
+		// If the response arrived first, that callback would run on the test thread.
 		CompletableFuture<Void> callbackAdded = new CompletableFuture<>();
 		runner.withPropertyValues("macula.gossip.node-name=first@127.0.0.1").run((first) -> {
 			GossipClusterService service = first.getBean(GossipClusterService.class);
