@@ -31,7 +31,7 @@ class PhoenixListenerRegistrarTests {
 	}
 
 	@Test
-	void whenNoClusterIsPrimaryShouldWarn(CapturedOutput output) {
+	void whenSeveralClusterServiceBeansExistWithoutAPrimaryShouldWarn(CapturedOutput output) {
 		this.contextRunner.withBean("second", GossipClusterService.class, () -> mock(GossipClusterService.class))
 			.withBean(Orders.class)
 			.run((context) -> assertThat(context).hasNotFailed());
