@@ -31,7 +31,7 @@ class HealthCheckWatchdogTests {
 	private final HealthCheckWatchdog watchdog = new HealthCheckWatchdog("readiness", this.rotation);
 
 	@Test
-	void whenHealthChecksBlockShouldWarnOnceAndThenMarkInstanceUnhealthy(CapturedOutput output) {
+	void whenHealthCheckBlocksFor30SecondsShouldMarkInstanceUnhealthy(CapturedOutput output) {
 		this.watchdog.begun(0);
 		this.watchdog.poll(9 * SECOND);
 		assertThat(output).doesNotContain("has not answered");
