@@ -52,7 +52,7 @@ class ElixirConversionTests {
 
 	@ParameterizedTest
 	@MethodSource("converters")
-	void whenValuesHaveATextFormShouldSendTextAndReadItBack(GossipMessageConverter converter) {
+	void enumsAndUuidsShouldRoundTripAsText(GossipMessageConverter converter) {
 		Texts texts = new Texts(Status.PAID, new UUID(0, 1), Map.of(Status.PAID, 1));
 		Term term = write(converter, texts);
 		assertThat(term).hasToString("#{status => <<\"PAID\">>,id => <<\"00000000-0000-0000-0000-000000000001\">>,"
@@ -62,7 +62,7 @@ class ElixirConversionTests {
 
 	@ParameterizedTest
 	@MethodSource("converters")
-	void whenATypeHasAnnotationsShouldApplyThem(GossipMessageConverter converter) {
+	void whenATypeHasJacksonAnnotationsShouldApplyThem(GossipMessageConverter converter) {
 		assertThat(write(converter, List.of(new User("Ann", "hash", "a"), new Code("c"), new Card(1)))).hasToString(
 				"[#{name => <<\"Ann\">>,eMail => <<\"a\">>},<<\"c\">>,#{type => <<\"ElixirConversionTests$Card\">>,"
 						+ "number => 1,<<\"from input\">> => 2}]");
@@ -87,11 +87,11 @@ class ElixirConversionTests {
 
 	@ParameterizedTest
 	@MethodSource("converters")
-	void whenADeclaredFieldDoesNotFitShouldFail(GossipMessageConverter converter) {
+	void whenTermDoesNotMatchTheDeclaredFieldsShouldFailToReadIt(GossipMessageConverter converter) {
 		for (Map<String, ?> fields : List.<Map<String, ?>>of(Map.of("text", new byte[] { -1 }),
 				Map.of("text", List.of("a")), Map.of("status", 0), Map.of("other", 1),
 				Map.of("text", ListTerm.withTail(List.of(Term.of(1)), Term.of(2))))) {
-			assertThatRuntimeException().as(fields.toString())
+			assertThatRuntimeException().as("reading the mismatched fields %s fails", fields)
 				.isThrownBy(() -> new ElixirReader(converter).read(Term.of(fields), Declared.class));
 		}
 	}

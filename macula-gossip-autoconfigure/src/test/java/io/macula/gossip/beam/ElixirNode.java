@@ -12,9 +12,9 @@ import org.awaitility.Awaitility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * An Elixir node that evaluates code. The system property {@code gossip.test.phoenix}
- * names a directory with the compiled modules of Phoenix.PubSub; without it, a stand-in
- * is used.
+ * An Elixir node that evaluates code sent by a test. It loads the real Phoenix.PubSub
+ * from the directory in the system property {@code gossip.test.phoenix}. If that property
+ * is not set, it uses the minimal substitute in {@code pubsub.exs}.
  */
 final class ElixirNode extends ChildProcess {
 

@@ -60,7 +60,7 @@ class ErlangNodesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "shop@127.0.0.1", "shop@localhost" })
-	void whenANodeIsListedShouldLinkWithItAndItsConnectedNodes(String name) throws Exception {
+	void whenAnErlangNodeIsConfiguredShouldLinkWithItAndItsConnectedNodes(String name) throws Exception {
 		ApplicationContext jvm = start("macula.gossip.erlang-nodes=" + name);
 		this.cluster.startElixir();
 		awaitLinks(jvm, ElixirCluster.ELIXIR);
@@ -75,7 +75,7 @@ class ErlangNodesTests {
 	}
 
 	@Test
-	void whenALinkedNodeIsDialledUnderAnotherNameShouldKeepItsLink(CapturedOutput output) throws Exception {
+	void whenALinkedNodeIsConfiguredWithADifferentHostShouldKeepItsLink(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext jvm = start("macula.gossip.erlang-nodes=shop@127.0.0.1");
 		List<Object> downs = new CopyOnWriteArrayList<>();
 		NodeName realName = NodeName.of("shop@127.0.0.2");
@@ -115,7 +115,7 @@ class ErlangNodesTests {
 	}
 
 	@Test
-	void whenANameIsInvalidShouldFailAtStartUp() {
+	void whenAnErlangNodeNameIsInvalidShouldFailAtStartUp() {
 		assertThatException().isThrownBy(() -> start("macula.gossip.erlang-nodes=shop"))
 			.withStackTraceContaining("'shop' is not a node name");
 	}

@@ -107,7 +107,7 @@ class ErlangRpcTests {
 	}
 
 	@Test
-	void whenArgumentsAreOptionsOrAStructShouldPassThemAsElixirDoes() {
+	void shouldPassKeywordListsAndElixirStructsAsArguments() {
 		assertThat(rpc
 			.call(NODE, "String", "split", List.of("a,b,c", ",", List.of(Map.entry("parts", 2))), Object.class, TIMEOUT)
 			.join()).isEqualTo(List.of("a", "b,c"));

@@ -15,7 +15,8 @@ import org.springframework.context.ApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a JVM at a breakpoint does not block Phoenix.
+ * Tests that a suspended JVM, such as one stopped at a debugger breakpoint, does not
+ * block Phoenix broadcasts on an Elixir node.
  */
 @RequiresBeam
 @Tag("slow")
@@ -33,7 +34,7 @@ class FrozenListenerTests {
 	}
 
 	@Test
-	void whenTheJvmFreezesShouldUnblockElixirSendersAndRejoinLater() throws Exception {
+	void whenTheJvmIsSuspendedShouldNotBlockElixirBroadcasts() throws Exception {
 		try (ChildProcess jvm = new ChildProcess(ChildProcess.java(ListenerProgram.class.getName(),
 				String.join(",", this.cluster.properties("a")) + ",macula.gossip.erlang-nodes=shop@127.0.0.1"))) {
 			jvm.awaitLine("started"::equals);
@@ -55,7 +56,7 @@ class FrozenListenerTests {
 	}
 
 	@Test
-	void whenTheJvmRunsOrStopsListeningShouldKeepItsLink() throws Exception {
+	void whenTheJvmIsResponsiveShouldStayLinkedEvenAfterPubSubStops() throws Exception {
 		ApplicationContext jvm = this.cluster.start("a", Listeners.class, "macula.gossip.interval=500ms");
 		this.cluster.startElixir();
 		this.cluster.eval(START_PUBSUB);

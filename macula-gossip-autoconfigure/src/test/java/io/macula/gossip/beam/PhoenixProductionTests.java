@@ -68,7 +68,7 @@ class PhoenixProductionTests {
 	}
 
 	@Test
-	void whenAnApplicationBroadcastsAtStartUpAndExitsShouldDeliverAllInOrder(CapturedOutput output) throws Exception {
+	void whenApplicationExitsRightAfterStartUpShouldDeliverItsBroadcastsInOrder(CapturedOutput output) throws Exception {
 		ElixirNode elixir = startPhoenix();
 		ConfigurableApplicationContext tool = this.cluster.start("a", Tool.class, LISTED);
 		assertThat(tool.getBean(Tool.class).sum).succeedsWithin(TIMEOUT).isEqualTo(3);
@@ -78,7 +78,7 @@ class PhoenixProductionTests {
 	}
 
 	@Test
-	void whenNoNodeLinksShouldCountBufferedBroadcastsAsUnreachableAndLogAdvice(CapturedOutput output) {
+	void whenNoElixirNodeConnectsShouldReportBufferedBroadcastsAsUndeliverable(CapturedOutput output) {
 		ApplicationContext tool = this.cluster.start("a", Tool.class, LISTED);
 		Awaitility.await()
 			.untilAsserted(() -> assertThat(output).contains("Dropping Phoenix broadcasts", "Cannot link with shop",
@@ -91,7 +91,7 @@ class PhoenixProductionTests {
 	}
 
 	@Test
-	void whenRowsArriveInABurstShouldQueueAndConvertAll() throws Exception {
+	void whenBroadcastsArriveInABurstShouldDeliverAllOfThemToTheListener() throws Exception {
 		ElixirNode elixir = startPhoenix();
 		ApplicationContext jvm = this.cluster.start("a", Rows.class, LISTED);
 		elixir.await("length(Shell.members())", "1");
@@ -107,7 +107,7 @@ class PhoenixProductionTests {
 	}
 
 	@Test
-	void whenACallReturnsAChangesetShouldShowItsErrors() throws Exception {
+	void whenRpcReturnsAnInvalidEctoChangesetShouldReportItsValidationErrors() throws Exception {
 		startPhoenix().eval(
 				"defmodule Users do def create, do: {:error, %{__struct__: Ecto.Changeset, data: String.duplicate(\"hush\", 500), errors: [email: {\"is taken\", []}], changes: %{lines: [%{__struct__: Ecto.Changeset, errors: [price: {\"is invalid\", []}]}]}}} end; :ok");
 		ErlangRpc rpc = this.cluster.start("a", Rows.class, LISTED).getBean(ErlangRpc.class);
@@ -139,7 +139,7 @@ class PhoenixProductionTests {
 
 	@Test
 	@Requires(Unix.class)
-	void whenMixReleasesRunShouldLinkOnlyWithThoseMatchingAListedName(@TempDir Path project) throws Exception {
+	void shouldLinkOnlyWithMixReleasesThatMatchAConfiguredNodeName(@TempDir Path project) throws Exception {
 		Files.writeString(project.resolve("mix.exs"),
 				"defmodule MyApp.MixProject do\nuse Mix.Project\ndef project, do: [app: :my_app, version: \"1.0.0\", releases: [my_app: [include_erts: false]]]\nend");
 		ChildProcess.Result built = ChildProcess

@@ -94,7 +94,7 @@ class PhoenixPubSubTests {
 	}
 
 	@Test
-	void whenEitherSideRestartsShouldRejoin() throws Exception {
+	void whenElixirOrTheJvmRestartsShouldRejoinThePubSubGroup() throws Exception {
 		ConfigurableApplicationContext jvm = join(1);
 		this.cluster.eval("GenServer.stop(Phoenix.PubSub); PubSubs.start_scope()");
 		this.cluster.await("Shell.members()", JOINED);
@@ -150,8 +150,8 @@ class PhoenixPubSubTests {
 	}
 
 	/**
-	 * Start Phoenix's {@code pg} scope after the link is established, as happens when the
-	 * Elixir application is still starting.
+	 * Start an Elixir node, link it to the JVM, and only then start Phoenix.PubSub. This
+	 * order occurs when the JVM connects while the Elixir application is still starting.
 	 */
 	private void startPubSub(ApplicationContext jvm, int pool) throws InterruptedException {
 		this.cluster.startElixir();

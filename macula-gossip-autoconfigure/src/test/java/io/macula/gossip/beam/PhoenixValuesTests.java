@@ -72,7 +72,7 @@ class PhoenixValuesTests {
 	}
 
 	@Test
-	void whenPushingShouldSendOnlyWhatPhoenixCanEncode() throws InterruptedException {
+	void broadcastToChannelShouldSendOnlyPayloadsThatPhoenixCanEncode() throws InterruptedException {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> pubSub.broadcastToChannel("out", "new", new Upload(1, new byte[] { -1, -2 })))
 			.withMessageContaining("payload.token");
@@ -84,7 +84,7 @@ class PhoenixValuesTests {
 	}
 
 	@Test
-	void whenAPushIsBinaryShouldWorkInBothDirections() throws InterruptedException {
+	void binaryChannelPayloadsShouldBeSentAndReceived() throws InterruptedException {
 		pubSub.broadcastToChannel("out", "file", new byte[] { -1, 0 });
 		assertThat(cluster.eval("elem(Shell.next(), 1).payload")).isEqualTo("{:binary, <<255, 0>>}");
 		assertThatIllegalArgumentException()
@@ -114,7 +114,7 @@ class PhoenixValuesTests {
 	}
 
 	@Test
-	void whenValuesAreFromTheStandardLibraryShouldReadTheirJavaTypes() throws InterruptedException {
+	void elixirStandardLibraryValuesShouldBeConvertedToJavaTypes() throws InterruptedException {
 		assertThat(receive("standard",
 				"[options: [limit: 5], name: ~c\"é\", tags: MapSet.new([:a]), at: ~T[10:00:00],"
 						+ " link: URI.parse(\"https://example.com/a?b=1\")]"))
@@ -126,7 +126,7 @@ class PhoenixValuesTests {
 	}
 
 	@Test
-	void largeBroadcastShouldArriveOrCountAsMissedIfOverTheLimit() throws InterruptedException {
+	void broadcastShouldArriveOnlyIfItIsWithinTheSizeLimit() throws InterruptedException {
 		String rows = "for(id <- 1..%d, do: Map.put(Map.new(1..60, &{:\"field_#{&1}\", &1}), :id, id))";
 		assertThat((List<?>) receive("rows", rows.formatted(2000))).hasSize(2000);
 		long missed = pubSub.statistics().get(Statistics.Result.MISSED);
@@ -136,7 +136,7 @@ class PhoenixValuesTests {
 	}
 
 	@Test
-	void whenListenerNamesAnEventShouldFilterByItAndLogMessagesWithoutEventOnce(CapturedOutput output)
+	void whenListenerSpecifiesAnEventShouldReceiveOnlyMessagesWithThatEvent(CapturedOutput output)
 			throws InterruptedException {
 		broadcast("events", "{Orders, :deleted, %{id: 1}}");
 		assertThat(receive("events", "{Orders, :created, %{id: 2}}")).isEqualTo(new Order(2, null, null, null));
