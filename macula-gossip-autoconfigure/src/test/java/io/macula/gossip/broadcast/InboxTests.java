@@ -39,7 +39,7 @@ class InboxTests implements Receiver {
 	}
 
 	@Test
-	void whenEitherNodeHasRestartedShouldResumeAfterLastConfirmedItem() throws Exception {
+	void whenSenderOrReceiverHasRestartedShouldResumeAfterLastConfirmedItem() throws Exception {
 		this.inbox.accept(SENDER, batch(7, 500, 501, 501));
 		this.inbox.accept(SENDER, batch(8, 0, 1, 1));
 		assertThat(drain()).containsExactly("501", "1");

@@ -55,14 +55,14 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenIdleShouldSendAndConfirmAtOnce() throws Exception {
+	void whenOutboxIsIdleShouldSendAnItemAndRequestItsConfirmationImmediately() throws Exception {
 		CompletableFuture<Receipt> receipt = this.channel.publish(1);
 		this.channel.deliverOne();
 		assertThat(isDelivered(receipt)).isTrue();
 	}
 
 	@Test
-	void whenItemsAreSpacedShouldSendEachAtOnceAndConfirmThemTogether() throws Exception {
+	void itemsPublishedAtIntervalsShouldBeSentSeparatelyButConfirmedTogether() throws Exception {
 		this.channel.publish(1);
 		this.channel.deliverAll();
 		List<CompletableFuture<Receipt>> receipts = new ArrayList<>();
@@ -78,7 +78,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenItemsComeInABurstShouldCollectThemWithoutWaitingForTheResponse() throws Exception {
+	void whenItemsComeInABurstShouldSendThemAsABatchWithoutAwaitingConfirmation() throws Exception {
 		IntStream.range(0, 4).forEach((i) -> this.channel.publish(1));
 		this.channel.pass(SendWindow.LINGER_NANOS);
 		assertThat(this.channel.network).extracting(InTransit::isCall).containsExactly(true, false);
@@ -87,7 +87,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenACallerWaitsShouldConfirmWithoutDelay() throws Exception {
+	void confirmSoonShouldRequestTheConfirmationWithoutDelay() throws Exception {
 		for (int i = 0; i < 3; i++) {
 			CompletableFuture<Receipt> receipt = this.channel.publish(1);
 			this.channel.outbox.confirmSoon();
@@ -106,7 +106,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenTheTimerHasStoppedShouldStillGiveEveryItemAnOutcome() throws Exception {
+	void whenTheTimerHasStoppedShouldStillDeliverEveryItem() throws Exception {
 		this.channel.shutDownTimer();
 		List<CompletableFuture<Receipt>> receipts = List.of(this.channel.publish(1), this.channel.publish(1));
 		this.channel.deliverAll();
@@ -123,12 +123,12 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenTheClusterIsLargeShouldShrinkTheWindow() {
+	void whenTheClusterIsLargeShouldAllowFewerUnconfirmedBatches() {
 		assertThat(IntStream.of(0, 5, 100, 300, 4000).map(SendWindow::limit)).containsExactly(16, 16, 5, 1, 1);
 	}
 
 	@Test
-	void whenAPlainMessageIsLostShouldReportOnlyItsItemsAtBothEnds() throws Exception {
+	void whenOneBatchIsLostSenderAndReceiverShouldReportOnlyItsItemsAsLost() throws Exception {
 		List<CompletableFuture<Receipt>> receipts = List.of(this.channel.publish(LARGE), this.channel.publish(LARGE),
 				this.channel.publish(LARGE));
 		this.channel.deliverOne();
@@ -139,7 +139,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenTheReceiverBeginsToRefuseShouldConfirmWhatItHadQueued() throws Exception {
+	void whenReceiverStartsRefusingItemsShouldStillConfirmItemsAcceptedEarlier() throws Exception {
 		List<CompletableFuture<Receipt>> receipts = List.of(this.channel.publish(LARGE), this.channel.publish(LARGE),
 				this.channel.publish(LARGE));
 		this.channel.deliverOne();

@@ -17,13 +17,13 @@ class PackedItemTests {
 	private final Item item = new Item("größe", new byte[] { 1, 2 }, Map.of("traceparent", "00-ab", "empty", ""));
 
 	@Test
-	void whenUnpackedShouldBeTheSameItem() {
+	void unpackedItemShouldEqualTheOriginalItem() {
 		assertThat(PackedItem.unpack(PackedItem.of(this.item).binary())).usingRecursiveComparison()
 			.isEqualTo(this.item);
 	}
 
 	@Test
-	void whenTruncatedBeforeThePayloadShouldBeRejected() {
+	void whenItemIsTruncatedBeforeItsPayloadShouldFailToUnpack() {
 		byte[] bytes = PackedItem.of(this.item).binary().bytes();
 		for (int length = 0; length < bytes.length - this.item.payload().length; length++) {
 			BinaryTerm cut = BinaryTerm.wrap(Arrays.copyOf(bytes, length));
@@ -33,7 +33,7 @@ class PackedItemTests {
 	}
 
 	@Test
-	void whenALengthIsNegativeOrHugeShouldBeRejected() {
+	void whenALengthFieldIsNegativeOrHugeShouldFailToUnpack() {
 		for (byte first : new byte[] { -1, 127 }) {
 			BinaryTerm binary = BinaryTerm.wrap(new byte[] { 0, 0, 0, 0, first, -1, -1, -1, 1 });
 			assertThatIllegalArgumentException().isThrownBy(() -> PackedItem.unpack(binary));

@@ -18,7 +18,7 @@ class WarningLimiterTests {
 	private final WarningLimiter limiter = new WarningLimiter(0);
 
 	@Test
-	void whenWarningsAboutDifferentSubjectsAreSpacedShouldLogEach() {
+	void whenDistinctWarningsOccurOneSecondApartShouldLogAllOfThem() {
 		for (int pod = 0; pod < 5000; pod++) {
 			assertThat(this.limiter.line("pod-" + pod, "gone", pod * SECOND)).isEqualTo("gone");
 		}
