@@ -71,7 +71,8 @@ class EvictionQueuesTests {
 			.supplyAsync(() -> this.loading.get(cache, key(1), value::join));
 		await().until(() -> !this.loading.of(new StoreKey(cache)).isEmpty());
 		this.queues.add(cache, all ? EvictionQueues.ALL : KeyPattern.encode(key(1)));
-		// If the eviction wrongly ignores the load, give it time to finish first
+		// The eviction must wait for the load. Allow 200 ms, so that a faulty eviction
+		// that does not wait would finish before the value is stored.
 		this.queues.awaitIdle(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200));
 		value.complete("old");
 		assertThat(load.join()).isEqualTo("old");
@@ -81,7 +82,7 @@ class EvictionQueuesTests {
 	}
 
 	@Test
-	void whenKeyRecordHasDifferentComponentsLocallyShouldEvictAllKeysOfThatType() throws InterruptedException {
+	void whenLocalKeyRecordDiffersFromTheSendersRecordShouldEvictAllKeysOfThatType() throws InterruptedException {
 		record Sku(String name, int size) {
 		}
 		Cache cache = new ConcurrentMapCache("prices");
@@ -94,7 +95,7 @@ class EvictionQueuesTests {
 	}
 
 	@Test
-	void whenKeyComponentsAreUnreadableLocallyShouldEvictAllKeysOfThatType() throws InterruptedException {
+	void whenKeyTypeIsARecordOnlyOnTheSenderShouldEvictAllKeysOfThatType() throws InterruptedException {
 		class Sku {
 
 		}

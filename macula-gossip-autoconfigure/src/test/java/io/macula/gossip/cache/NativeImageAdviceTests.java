@@ -32,8 +32,8 @@ class NativeImageAdviceTests {
 	public static final class Program {
 
 		public static void main(String[] arguments) throws InterruptedException {
-			// In a native image, a record without a reflection hint looks like a record
-			// that overrides equals()
+			// Overriding equals() simulates a record that lacks a reflection hint,
+			// because the library cannot distinguish the two cases in a native image
 			record Sku(int number) {
 
 				@Override
