@@ -14,7 +14,7 @@ import static org.mockito.Mockito.mock;
 class ServiceCatalogTests {
 
 	@Test
-	void whenTheNodeHasJoinedButTheApplicationIsStillStartingShouldWaitForAnInstance() {
+	void whenApplicationIsStillStartingLookUpShouldWaitForAServiceInstance() {
 		GossipClusterService cluster = mock(GossipClusterService.class);
 		given(cluster.isRunning()).willReturn(true);
 		AtomicInteger lookUps = new AtomicInteger();
