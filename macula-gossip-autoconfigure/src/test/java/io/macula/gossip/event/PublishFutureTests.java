@@ -18,7 +18,7 @@ class PublishFutureTests {
 	private PublishFuture future;
 
 	@Test
-	void whenAwaitedInAnyWayShouldRequestTheConfirmation() throws Exception {
+	void joinGetAndThenApplyShouldEachRequestDeliveryConfirmation() throws Exception {
 		assertThat(completedOnRequest().join()).isSameAs(RESULT);
 		assertThat(completedOnRequest().get()).isSameAs(RESULT);
 		assertThat(completedOnRequest().get(0, TimeUnit.SECONDS)).isSameAs(RESULT);
@@ -26,7 +26,7 @@ class PublishFutureTests {
 	}
 
 	@Test
-	void whenSentAfterACommitShouldRequestTheConfirmationOnlyIfAwaited() {
+	void whenEventIsSentAfterCommitShouldRequestConfirmationOnlyIfACallerIsWaiting() {
 		AtomicInteger requests = new AtomicInteger();
 		new PublishFuture(requests::incrementAndGet).sent();
 		assertThat(requests).hasValue(0);
