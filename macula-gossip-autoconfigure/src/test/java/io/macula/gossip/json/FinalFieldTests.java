@@ -24,7 +24,7 @@ class FinalFieldTests {
 	}
 
 	@Test
-	void whenTheJvmForbidsAChangeShouldFail() throws NoSuchFieldException {
+	void whenTheJvmForbidsChangingTheFinalFieldShouldFail() throws NoSuchFieldException {
 		FinalField field = field();
 		assertThatIllegalStateException().isThrownBy(() -> field.set(new Order(null), new UUID(1, 2)));
 	}
