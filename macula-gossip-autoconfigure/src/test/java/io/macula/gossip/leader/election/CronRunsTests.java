@@ -30,7 +30,7 @@ class CronRunsTests {
 	}
 
 	@Test
-	void whenRunsWereDueAfterTheLeadersLastRunShouldReportThemAsMissedOnce() {
+	void newLeaderShouldReportCronRunsMissedByThePreviousLeaderOnlyOnce() {
 		this.leader.running("job", 10_001);
 		this.follower.merge(this.leader.report());
 		this.follower.skipped("job", (schedule) -> false, 30_001);

@@ -49,7 +49,10 @@ class ElectionLoopTests {
 
 	private final List<String> debug = new ArrayList<>();
 
-	/** The response of each other node. Calls to a node without an entry stay pending. */
+	/**
+	 * The response that each remote node returns when it is called. A node without an
+	 * entry never responds.
+	 */
 	private final Map<NodeName, Claim> responses = new HashMap<>();
 
 	private final List<ElectionLoop.Call> open = new ArrayList<>();
@@ -61,7 +64,7 @@ class ElectionLoopTests {
 	private long version;
 
 	@Test
-	void whenLastVoteIsWithdrawnLeaderShouldStepDownBeforeConfirming() {
+	void whenAWithdrawnVoteBreaksTheQuorumLeaderShouldStepDownImmediately() {
 		start(2, A);
 		this.responses.put(A, claim(0, false, SELF));
 		run(10);
@@ -71,7 +74,7 @@ class ElectionLoopTests {
 	}
 
 	@Test
-	void voteShouldMoveOnlyAfterTheWithdrawalHasBeenConfirmed() {
+	void nodeShouldVoteForANewCandidateOnlyAfterTheOldCandidateConfirmsTheWithdrawal() {
 		start(2, A, B);
 		this.responses.put(A, claim(1, false, A));
 		this.responses.put(B, claim(2, false, A));
@@ -88,7 +91,7 @@ class ElectionLoopTests {
 
 	@ParameterizedTest
 	@CsvSource({ "false,a@host", "true," })
-	void whenStoppingShouldVoteOnlyIfNeededForTheQuorum(boolean newcomer, String candidate) {
+	void stoppingNodeShouldVoteOnlyIfTheQuorumNeedsItsVote(boolean newcomer, String candidate) {
 		start(2, newcomer ? new NodeName[] { A, B } : new NodeName[] { A });
 		this.responses.put(A, claim(1, false, A));
 		this.loop.stop();
@@ -97,7 +100,7 @@ class ElectionLoopTests {
 	}
 
 	@Test
-	void whenANewPeerHasNotConfirmedTheTicketShouldNotLead() {
+	void nodeShouldNotBecomeLeaderUntilANewlyLinkedNodeHasResponded() {
 		start(1, A);
 		this.responses.put(A, claim(1, true, A));
 		run(10);
@@ -111,7 +114,7 @@ class ElectionLoopTests {
 	}
 
 	@Test
-	void whenAPausedLeaderIsConfirmedOnlyOverANewLinkShouldStepDown() {
+	void whenLeadersLinkWasReplacedDuringAPauseLeaderShouldStepDown() {
 		start(1, A);
 		this.responses.put(A, claim(0, false, SELF));
 		run(10);
@@ -125,7 +128,7 @@ class ElectionLoopTests {
 	}
 
 	@Test
-	void shouldLogEachChangeAndSkippedCallButNothingWhenIdle() {
+	void debugLogShouldContainOnlyElectionChangesAndSkippedJobCalls() {
 		start(1, A);
 		this.responses.put(A, claim(1, true, A));
 		run(10);
@@ -145,7 +148,7 @@ class ElectionLoopTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true,keep-alive,never been ready", "false,never been ready,keep-alive" })
-	void whenStoppedBeforeStartUpTaskRanShouldLogAdviceThatDependsOnReadiness(boolean wasReady, String advice,
+	void warningAboutASkippedStartUpTaskShouldDependOnWhetherTheInstanceWasEverReady(boolean wasReady, String advice,
 			String other) {
 		start(1);
 		given(this.cluster.hasBeenReady()).willReturn(wasReady);
@@ -161,7 +164,7 @@ class ElectionLoopTests {
 
 	@ParameterizedTest
 	@CsvSource({ "false,false,0", "true,false,1", "true,true,1" })
-	void skippedCallShouldBeReportedIfTheLeaderWasDown(boolean down, boolean leadsMeanwhile, int warnings) {
+	void whenALeaderOnlyCallIsSkippedShouldWarnOnlyIfTheLeaderWasDown(boolean down, boolean leadsMeanwhile, int warnings) {
 		start(1, A);
 		this.responses.put(A, claim(1, true, A));
 		run(10);

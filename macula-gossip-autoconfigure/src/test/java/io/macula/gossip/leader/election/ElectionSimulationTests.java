@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link Election} in seeded simulations. A failure names its seed.
- * {@code -Dgossip.test.seeds} sets how many seeds each test runs.
+ * Tests for {@link Election} in randomised simulations. Each failure message includes the
+ * random seed. {@code -Dgossip.test.seeds} sets how many seeds each test runs.
  */
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 @Tag("slow")
@@ -77,7 +77,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenTwoLeadersMeetShouldWarnOnceAndNameBoth() {
+	void whenPartitionsWithSeparateLeadersMergeShouldLogAWarningNamingBothLeaders() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = joined(random, SimulatedElection.size(random) - random.nextInt(2), 1);
 			cluster.releaseSteps = 20;
@@ -146,7 +146,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenTimeoutsAndIntervalsDifferAPauseShouldNotGiveTwoLeaders() {
+	void whenNodesHaveDifferentTimeoutsPausingANodeShouldNotCauseTwoLeaders() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = new SimulatedElection(random, 1);
 			for (int size = SimulatedElection.size(random) - random.nextInt(2); size > 0; size--) {
@@ -180,8 +180,8 @@ class ElectionSimulationTests {
 
 	@Test
 	void whenRandomLinksAreCutShouldHaveOneLeaderIfAnyNodeReachesAMajority() {
-		// With seed 3729, the leader has just enough votes, and its voters prefer another
-		// node
+		// Always include random seed 3729. It produces a rare case: the leader has just
+		// enough votes, and its voters would prefer a different candidate.
 		forSeeds(List.of(3729), (random) -> {
 			int size = SimulatedElection.size(random);
 			SimulatedElection cluster = joined(random, size, size / 2 + 1);
@@ -194,7 +194,7 @@ class ElectionSimulationTests {
 				}
 				cluster.run(SETTLE, NOTHING);
 				List<SimulatedElection.Node> leaders = cluster.leaders();
-				assertThat(leaders).as("leaders among %s", cluster.nodes())
+				assertThat(leaders).as("there is one leader if any node reaches a majority, and none otherwise; nodes: %s", cluster.nodes())
 					.hasSize(cluster.nodes().stream().anyMatch((node) -> cluster.reach(node) > size / 2) ? 1 : 0);
 				cluster.run(Duration.ofSeconds(2), () -> assertThat(cluster.working()).isEqualTo(leaders));
 			}
@@ -223,7 +223,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenAPartitionHealsTheOldLeaderShouldWaitForTheCurrentOne() {
+	void whenAPartitionHealsTheOldLeaderShouldNotLeadUntilTheCurrentLeaderHasFinished() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = joined(random, 3, 2);
 			cluster.nodes().get(0).side = 1;
@@ -239,7 +239,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenAJobOutlastsHandoversShouldNeverOverlapAndShouldRunAgain() {
+	void whenLeaderChangesDuringAJobShouldRunItAgainOnlyAfterItEnds() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = joined(random, SimulatedElection.size(random), 1 + random.nextInt(2));
 			Set<SimulatedElection.Node> runners = new HashSet<>();
@@ -260,7 +260,8 @@ class ElectionSimulationTests {
 				});
 			}
 			assertThat(runners).isNotEmpty();
-			// End any run that happens to be still in progress
+			// End the job wherever it is still running, so that the leader can start it
+			// again below
 			running(cluster).forEach((node) -> node.gate.end(JOB));
 			cluster.run(SETTLE, NOTHING);
 			assertThat(cluster.leaders()).singleElement().matches((leader) -> leader.gate.begin(JOB, false));
@@ -268,7 +269,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenAllInstancesAreReplacedShouldCatchUpAJobOnceOnANewInstance() {
+	void whenAllInstancesAreReplacedShouldRunAJobOnExactlyOneNewInstance() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = joined(random, 2 + random.nextInt(3), 1);
 			List<SimulatedElection.Node> runs = new ArrayList<>();
@@ -298,7 +299,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenNodesWithoutAnEnvironmentBridgeTwoEnvironmentsEachNodeShouldHaveOneLeader() {
+	void whenClusterMixesNodesWithAndWithoutAnEnvironmentEachNodeShouldHaveOneLeader() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = new SimulatedElection(random, 1);
 			for (int change = 0; change < 7; change++) {
@@ -308,7 +309,7 @@ class ElectionSimulationTests {
 				}
 				cluster.run(SETTLE, NOTHING);
 				for (SimulatedElection.Node node : cluster.nodes()) {
-					assertThat(cluster.leaders()).as("leaders among %s", cluster.nodes())
+					assertThat(cluster.leaders()).as("each node has exactly one leader that serves its environment; nodes: %s", cluster.nodes())
 						.filteredOn(
 								(leader) -> node.environment.isEmpty() ? leader.name().equals(cluster.leaderAt(node))
 										: leader.environment.isEmpty() || leader.environment.equals(node.environment))
@@ -382,7 +383,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenQuorumWouldBeLostStoppingNodesShouldStillVote() {
+	void nodesThatAreShuttingDownShouldKeepVotingIfTheQuorumNeedsThem() {
 		forSeeds((random) -> {
 			int size = SimulatedElection.size(random);
 			int minimum = size / 2 + 1;
@@ -437,7 +438,7 @@ class ElectionSimulationTests {
 		cluster.nodes().stream().collect(Collectors.groupingBy((node) -> node.side)).values().forEach((side) -> {
 			List<SimulatedElection.Node> leaders = cluster.leaders().stream().filter(side::contains).toList();
 			boolean expected = side.size() >= minimum && side.stream().anyMatch((node) -> node.ready);
-			assertThat(leaders).as("leaders in the partition %s", side)
+			assertThat(leaders).as("the partition %s has one leader if it has a quorum and a ready node, and none otherwise", side)
 				.hasSize(expected ? 1 : 0)
 				.allMatch((leader) -> leader.ready);
 			assertThat(side).extracting(cluster::leaderAt).containsOnly(expected ? leaders.get(0).name() : null);

@@ -31,7 +31,8 @@ final class JobHistory {
 	private final Map<SimulatedJob, List<long[]>> forgotten = new HashMap<>();
 
 	void started(SimulatedInstance instance) {
-		// If no active instance had this job, its earlier runs do not count as missed
+		// If no active instance declares this job, its history is lost. Runs that were
+		// due before this start need not be reported as missed.
 		for (SimulatedJob job : instance.jobs.keySet()) {
 			if (this.instances.stream().noneMatch((other) -> other.node.active && other.jobs.containsKey(job))) {
 				forgotten(job, instance.startedAt);
@@ -79,7 +80,8 @@ final class JobHistory {
 	}
 
 	/**
-	 * Check all runs, and every cron trigger time up to {@code until}.
+	 * Verify every recorded job execution. Also verify that each cron run that was due by
+	 * {@code until} was executed or, where required, reported as missed.
 	 */
 	void check(long until) {
 		List<SimulatedInstance.Run> runs = runs();
@@ -120,10 +122,11 @@ final class JobHistory {
 		Map<Long, Boolean> reported = reported(job);
 		for (long time = job.dueAt(from) + job.period(); time <= until; time += job.period()) {
 			long due = time;
-			// Spring itself skips the trigger times between a run's due time and its end
+			// Spring does not trigger a job again while it is delayed or running, so a
+			// trigger time in that period does not count as missed
 			boolean covered = runs.stream().anyMatch((run) -> run.due <= due && due <= run.end);
-			// A job on an unreachable former leader counts as running until that node is
-			// detected as down
+			// The new leader assumes that an unreachable former leader is still running
+			// the job until it detects that node as down. Allow 7 s for that detection.
 			covered |= !isFaultFree(due, due)
 					&& runs.stream().anyMatch((run) -> run.outlastedTerm && run.due <= due && due - 7_000 <= run.end);
 			long next = runs.stream()
@@ -159,9 +162,9 @@ final class JobHistory {
 	}
 
 	/**
-	 * Return whether a leader in the given period did not have the job. The log then
-	 * reports the missing job, not each missed run. Followers learn within 2 s that a
-	 * leader's term has ended.
+	 * Return whether a leader in the given period did not declare the job. In that case
+	 * the log reports the undeclared job instead of each missed run. Each leader's term
+	 * is extended by 2 s, the time that followers need to learn that it has ended.
 	 */
 	private boolean leaderLackedJob(SimulatedJob job, long from, long to) {
 		for (Term term : this.terms) {

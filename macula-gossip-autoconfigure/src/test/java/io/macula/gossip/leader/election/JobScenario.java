@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 
 /**
- * A random sequence of deployments and leader handovers, generated from a seed. Odd seeds
- * also inject faults.
+ * A random sequence of deployments and leader changes, generated from a random seed. If
+ * the seed is an odd number, the sequence also includes faults such as crashes.
  */
 final class JobScenario {
 
@@ -103,8 +103,8 @@ final class JobScenario {
 	}
 
 	/**
-	 * Stop an instance once all links are established. An instance cannot pass its job
-	 * state to one that it was never linked to.
+	 * Stop an instance, but first wait until all instances are linked. The stopping
+	 * instance needs those links to tell the remaining instances which jobs it has run.
 	 */
 	private void stop(SimulatedInstance instance) {
 		if (active().size() > this.minimum) {
@@ -115,8 +115,9 @@ final class JobScenario {
 	}
 
 	/**
-	 * Record which jobs may lose their state when an instance leaves. The state is only
-	 * in memory, and newly started instances may not have received it yet.
+	 * Record the jobs whose execution history may be lost when the given instance leaves.
+	 * That history is only in memory, and an instance that started in the last 3 s may
+	 * not have received it yet.
 	 */
 	private void leaving(SimulatedInstance instance) {
 		long now = this.cluster.millis();
@@ -145,26 +146,27 @@ final class JobScenario {
 
 	private void addJob(SimulatedJob.Kind kind) {
 		SimulatedJob job = SimulatedJob.draw("job" + this.jobs++ + "v", kind, this.random);
-		// A fixed-rate job that runs longer than its period would starve the other jobs
+		// Make the period of a fixed-rate job at least twice its duration, so that it
+		// cannot starve the other jobs
 		this.version.add((kind != SimulatedJob.Kind.FIXED_RATE) ? job
 				: new SimulatedJob(job.name(), kind, Math.max(job.period(), 2 * job.duration()), job.duration()));
 	}
 
 	private void renameFollower() {
 		SimulatedElection.Node node = any(active()).node;
-		// Renaming closes the links, which is a fault if the node has not yet reported
-		// the end of its last run
+		// Renaming a node closes its links. To avoid causing a fault, rename only a
+		// follower that has told the other nodes that its last job has ended.
 		if (!node.isLeader() && node.candidate.hasReportedLastRun() && !this.cluster.leaders().isEmpty()) {
 			int granted = node.timesGranted;
 			node.rename(2 + this.random.nextInt(8));
 			this.application.run(4_000);
-			assertThat(node.timesGranted).as("a renamed follower is not granted leadership").isEqualTo(granted);
+			assertThat(node.timesGranted).as("a follower does not become leader when its node name changes").isEqualTo(granted);
 		}
 	}
 
 	/**
-	 * Reset an instance's links if the cluster is stable. This does not count as a fault,
-	 * so no run may be repeated or lost.
+	 * Reset an instance's links if the cluster is stable. The reset is not recorded as a
+	 * fault, so the test fails if it causes a job to run twice or not at all.
 	 */
 	private void reset(SimulatedInstance instance) {
 		this.application.run(3_000);
@@ -178,8 +180,8 @@ final class JobScenario {
 	}
 
 	/**
-	 * Return whether a follower has received the leader's own claim. Only then does it
-	 * wait for that leader to reconnect after a reset.
+	 * Return whether a follower has learned who leads directly from the leader. Only such
+	 * a follower waits for the leader to reconnect after a link reset.
 	 */
 	private static boolean follows(SimulatedElection.Node node, SimulatedElection.Node leader) {
 		return node.candidate.hasReportedLastRun() && node.candidate.election()
@@ -210,8 +212,8 @@ final class JobScenario {
 		if (kind != 0) {
 			this.application.history.separated(from, this.cluster.millis());
 		}
-		// Start the fault period 2 s early, because the report of a run may still have
-		// been in transit
+		// Record the fault as starting 2 s earlier, because it may also have destroyed an
+		// in-flight message about an earlier job execution
 		this.application.history.fault(from - 2_000, this.cluster.millis());
 	}
 

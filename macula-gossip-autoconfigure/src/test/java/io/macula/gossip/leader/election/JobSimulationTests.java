@@ -44,7 +44,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void whenABusyFollowerTakesOverShouldSkipItsLateCronRunButAllowADirectCall() {
+	void newLeaderShouldSkipADelayedCronRunThatThePreviousLeaderAlreadyExecuted() {
 		SimulatedInstance leader = start(CRON);
 		SimulatedInstance follower = start(CRON);
 		this.application.run(9_000);
@@ -60,7 +60,7 @@ class JobSimulationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "20000,23000,0", "60000,33000,1" })
-	void whenAJobIsRenamedNewLeaderShouldWaitForTheOldRunUpToTheTimeout(long duration, long begin, int warnings) {
+	void whenAJobIsRenamedNewLeaderShouldWaitUntilTheOldJobEndsOrHandoverTimesOut(long duration, long begin, int warnings) {
 		SimulatedJob export = new SimulatedJob("export", SimulatedJob.Kind.FIXED_DELAY, 100_000, duration);
 		SimulatedInstance old = start(export);
 		SimulatedInstance renamed = start(export.renamed());
@@ -72,7 +72,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void whenADirectCallWasSkippedShouldStillExecuteTheLateCronRun() {
+	void skippingADirectCallToAJobShouldNotCancelItsDelayedCronRun() {
 		SimulatedInstance only = start(CRON);
 		this.application.run(30_000);
 		only.keepBusy(12_000);
@@ -87,7 +87,7 @@ class JobSimulationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true,20000,1", "false,0,0" })
-	void whenAPreviousLeaderGoesDownDuringAJobShouldSkipItFor20SecondsUnlessItCrashed(boolean left, long skipped,
+	void whenLeaderExitsDuringAJobSuccessorShouldSkipTheJobFor20SecondsUnlessLeaderCrashed(boolean left, long skipped,
 			int warnings) {
 		SimulatedJob export = new SimulatedJob("export", SimulatedJob.Kind.CRON, 2_000, 600_000);
 		SimulatedInstance leader = start(export);
@@ -116,7 +116,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void whenTheLeadersSchedulerWasBusyShouldReportTheMissedRunWithoutACause() {
+	void whenLeaderStopsBeforeExecutingADelayedCronRunSuccessorShouldReportItAsMissed() {
 		SimulatedInstance leader = start(CRON);
 		SimulatedInstance follower = start(CRON);
 		leader.keepBusy(15_000);
@@ -142,7 +142,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void whenTheLeaderLacksAJobShouldLogInfoAfter25SecondsAndWarnAfterTenMinutes() {
+	void whenOnlyAFollowerDeclaresAJobShouldLogInfoFirstAndWarnAfterTenMinutes() {
 		SimulatedInstance old = start();
 		SimulatedElection.Node added = start(CRON).node;
 		this.application.run(19_000);
@@ -160,7 +160,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void whenADeploymentThatAddsATaskIsRolledBackShouldNotWarn() {
+	void whenADeploymentThatAddsAStartUpTaskIsRolledBackShouldNotWarn() {
 		start();
 		SimulatedInstance added = start(TASK);
 		added.node.stop();

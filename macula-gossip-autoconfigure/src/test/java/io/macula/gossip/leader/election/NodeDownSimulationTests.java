@@ -25,7 +25,7 @@ class NodeDownSimulationTests {
 	private SimulatedApplication application;
 
 	@Test
-	void whenInstancesCrashOrStopShouldCallListenerOnceForEach() {
+	void nodeDownListenerShouldRunOnceForEachInstanceThatCrashesOrStops() {
 		for (int seed = 0; seed < Integer.getInteger("gossip.test.seeds", 150); seed++) {
 			Random random = new Random(new SplittableRandom(seed).nextLong());
 			List<SimulatedInstance> all = start(random, 1, SimulatedElection.size(random));
@@ -44,17 +44,17 @@ class NodeDownSimulationTests {
 				}
 				this.application.run(9_000);
 			}
-			assertThat(all).as("nodes for which the listener ran, with seed %d", seed)
+			assertThat(all).as("the node-down listener ran once for each crashed or stopped node (random seed %d)", seed)
 				.flatMap((instance) -> instance.released)
 				.containsExactlyInAnyOrderElementsOf(gone);
-			assertThat(all).as("logged messages, with seed %d", seed)
+			assertThat(all).as("no instance logged an INFO or WARN message (random seed %d)", seed)
 				.flatMap((instance) -> instance.node.log)
 				.isEmpty();
 		}
 	}
 
 	@Test
-	void whenThereWasNoLeaderShouldReplayEventsInOrderExceptForNodesThatAreUpAgain() {
+	void newLeaderShouldReplayDeferredNodeDownEventsOnlyForNodesThatAreStillDown() {
 		List<SimulatedInstance> all = start(new Random(0), 3, 4);
 		all.get(3).node.side = 1;
 		this.application.kill(all.get(0));
@@ -69,7 +69,7 @@ class NodeDownSimulationTests {
 	}
 
 	@Test
-	void whenTheNewLeaderNeverSawTheCrashedNodeShouldWarn() {
+	void whenNewLeaderJoinedAfterANodeCrashedShouldWarnAboutTheUnhandledNodeDownEvent() {
 		List<SimulatedInstance> all = start(new Random(0), 1, 2);
 		all.get(1).node.toggleReadiness();
 		this.application.kill(all.get(0));

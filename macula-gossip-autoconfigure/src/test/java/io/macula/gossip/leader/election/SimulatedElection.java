@@ -58,16 +58,20 @@ final class SimulatedElection {
 	/** Whether the nodes are configured with unicast peers. */
 	boolean hasPeers;
 
-	/** Whether a crashed node's host refuses connections. If false, it drops them. */
+	/**
+	 * Whether the host of a crashed node refuses connection attempts. If false, the
+	 * attempts get no response.
+	 */
 	boolean refuses = true;
 
 	/**
-	 * The average number of steps that the listeners of a leadership event take.
+	 * The average time that listeners need to handle a leadership event, in simulation
+	 * steps.
 	 */
 	int releaseSteps = 4;
 
 	/**
-	 * The maximum delay of a message, in steps.
+	 * The maximum network delay of a message, in simulation steps.
 	 */
 	int delaySteps = 4;
 
@@ -254,7 +258,8 @@ final class SimulatedElection {
 			boolean closed = !this.nodes.contains(other) || !other.name.equals(node.links.get(other).name());
 			if (silence > node.silentSteps || (closed && this.random.nextBoolean())) {
 				node.unlink(other, !closed);
-				// When a paused node resumes, it sees a closed link rather than a timeout
+				// A paused node cannot time out the link, so it must see the link as
+				// closed by the remote node
 				other.unlink(node, !closed && !other.isPaused());
 			}
 		}
@@ -374,7 +379,8 @@ final class SimulatedElection {
 		}
 
 		/**
-		 * Remove a link. The node-down listener runs before the election sees the change.
+		 * Remove the link to the given node. The node-down listener is called
+		 * immediately, but the election only notices the lost link in its next step.
 		 */
 		private void unlink(Node other, boolean silent) {
 			GossipNode link = this.links.remove(other);
@@ -469,17 +475,20 @@ final class SimulatedElection {
 
 		@Override
 		public void awaitPauseCheck() {
-			// No wait is needed, because SimulatedInstance delays its job calls itself
+			// Nothing to wait for: SimulatedInstance starts no job while a resumed leader
+			// is unsure whether it still leads
 		}
 
 		@Override
 		public void awaitLostLeader() {
-			// No wait is needed, because simulated listener calls are queued
+			// Nothing to wait for: the simulation queues node-down listener calls instead
+			// of blocking a thread
 		}
 
 		@Override
 		public void jobBegun(String job) {
-			// Simulated jobs have no thread to record
+			// Nothing to do: the real implementation records the job's thread, but
+			// simulated jobs have no thread
 		}
 
 		@Override

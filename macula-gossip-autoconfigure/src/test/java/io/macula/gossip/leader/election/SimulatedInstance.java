@@ -76,7 +76,7 @@ final class SimulatedInstance {
 	void nodeDown(NodeName name) {
 		Runnable run = () -> {
 			assertThat(this.node.isLeader() && !this.node.isLinked(name))
-				.as("%s is the leader and has no link to %s when its node-down listener runs", this.node, name)
+				.as("the node-down listener runs on %s only while that node is the leader and %s is disconnected", this.node, name)
 				.isTrue();
 			this.released.add(name);
 			this.rules.end(this.listener, Caller.CLUSTER);
@@ -94,7 +94,8 @@ final class SimulatedInstance {
 	}
 
 	/**
-	 * Call a method as a controller would, and return whether it ran.
+	 * Call a job's method from application code instead of from the scheduler, and return
+	 * whether the method ran.
 	 */
 	boolean callDirectly(SimulatedJob job) {
 		boolean runs = this.rules.begin(this.jobs.get(job), Caller.APPLICATION, this, this::ignore);
@@ -154,7 +155,9 @@ final class SimulatedInstance {
 
 		final SimulatedJob job;
 
-		/** When the scheduler should have made the call. */
+		/**
+		 * The time at which this job execution was scheduled to start.
+		 */
 		final long due;
 
 		final long begin = now();

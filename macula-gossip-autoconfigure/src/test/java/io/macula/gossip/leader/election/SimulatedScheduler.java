@@ -30,7 +30,8 @@ final class SimulatedScheduler {
 	}
 
 	/**
-	 * Keep the current task's thread busy.
+	 * Keep the current task's thread busy until the given time, and then run the given
+	 * action.
 	 */
 	void occupy(long until, Runnable then) {
 		this.running.add(new Task(until, this.tasks++, then));
