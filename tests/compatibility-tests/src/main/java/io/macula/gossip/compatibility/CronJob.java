@@ -19,7 +19,8 @@ public class CronJob {
 	@LeaderOnly
 	@Scheduled(cron = "${job.cron}")
 	void run() {
-		// The scheduler may start a run slightly early, so add 20 ms
+		// The scheduler may call this method slightly early. Adding 20 ms makes it print
+		// the second for which the call was scheduled.
 		System.out.println("Ran at " + (System.currentTimeMillis() + 20) / 1000);
 	}
 
