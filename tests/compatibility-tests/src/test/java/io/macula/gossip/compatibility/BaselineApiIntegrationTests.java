@@ -46,28 +46,28 @@ class BaselineApiIntegrationTests {
 
 	@ParameterizedTest
 	@MethodSource("releases")
-	void apiShouldBeSourceAndBinaryCompatible(Build release) {
+	void apiShouldBeSourceAndBinaryCompatibleWithEarlierReleases(Build release) {
 		List<JApiClass> types = compare(release, Build.CURRENT);
 		assertThat(types).hasSizeGreaterThan(60);
 		assertThat(incompatible(types)).as(() -> report(incompatible(types))).isEmpty();
 	}
 
 	@Test
-	void whenNewerAndOlderAreSwappedComparisonShouldReportRemovedMembers() {
+	void whenAMemberIsRemovedTheApiComparisonShouldReportIt() {
 		assertThat(report(incompatible(compare(Build.CURRENT, Build.OLDER)))).contains("DEFAULT_PORT");
 	}
 
 	@ParameterizedTest
 	@MethodSource("releases")
-	void propertiesShouldKeepTheirTypesAndDefaults(Build release) throws IOException {
+	void propertiesOfEarlierReleasesShouldKeepTheirTypesAndDefaults(Build release) throws IOException {
 		assertThat(properties(release)).hasSizeGreaterThan(30).isSubsetOf(properties(Build.CURRENT));
 	}
 
 	private static List<JApiClass> compare(Build older, Build newer) {
 		JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
 		options.getClassPathEntries().addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
-		// Internal classes extend types of Spring Boot 4, which are not on this class
-		// path
+		// Ignore missing classes, because internal classes extend Spring Boot 4 types
+		// that are not on this class path
 		options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
 		// Making an abstract method a default one is compatible, because existing
 		// implementations already have the method

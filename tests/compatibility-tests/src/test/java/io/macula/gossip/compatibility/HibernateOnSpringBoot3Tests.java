@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class HibernateOnSpringBoot3Tests {
 
 	@Test
-	void whenAnEventHoldsAnEntityShouldNotLoadItsLazyCollection(@Autowired ClusterEventPublisher events,
+	void publishingAnEventWithAnEntityShouldNotLoadTheEntitysLazyCollection(@Autowired ClusterEventPublisher events,
 			@Autowired ObjectMapper mapper) {
 		try (SessionFactory database = new Configuration().addAnnotatedClass(Basket.class)
 			.addAnnotatedClass(Line.class)

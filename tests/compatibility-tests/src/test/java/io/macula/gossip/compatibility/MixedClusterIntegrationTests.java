@@ -26,7 +26,7 @@ class MixedClusterIntegrationTests {
 	private static final String QUOTE = "Quote[item=apples, at=1970-01-01T00:00:01Z, springBoot=";
 
 	@Test
-	void whenSpringBootVersionsDifferShouldLinkCallAndServeActuatorEndpoints() throws Exception {
+	void nodesOnSpringBoot3And4ShouldFormAWorkingCluster() throws Exception {
 		Node.Cluster cluster = new Node.Cluster(true);
 		try (Node boot3 = Node.onSpringBoot3(cluster, "--spring.application.name=orders",
 				"--management.endpoint.health.probes.enabled=true", "--macula.gossip.discovery.health-group=readiness");
@@ -55,7 +55,7 @@ class MixedClusterIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	@Requires(Build.Baseline.class)
-	void whenOneNodeRunsTheBaselineShouldLinkAndCall(boolean secured) throws Exception {
+	void whenOneNodeRunsThePreviousReleaseNodesShouldCallEachOther(boolean secured) throws Exception {
 		assertLinksAndCalls(Build.BASELINE, secured);
 	}
 
@@ -63,7 +63,7 @@ class MixedClusterIntegrationTests {
 	@MethodSource("olderReleases")
 	@Requires(Build.Baseline.class)
 	@Tag("slow")
-	void whenOneNodeRunsAnOlderReleaseShouldLinkAndCall(Build release) throws Exception {
+	void whenOneNodeRunsAnOlderReleaseNodesShouldCallEachOther(Build release) throws Exception {
 		assertLinksAndCalls(release, true);
 	}
 
@@ -82,7 +82,7 @@ class MixedClusterIntegrationTests {
 
 	@Test
 	@Requires(Build.Baseline.class)
-	void whenOneInstanceRunsTheBaselineShouldExchangeEventsAndEvictionsAndShareALeader() throws Exception {
+	void eventsEvictionsAndLeaderElectionShouldWorkWithThePreviousRelease() throws Exception {
 		Node.Cluster cluster = new Node.Cluster(true);
 		String[] features = { "--spring.application.name=sample", "--macula.gossip.leader.enabled=true",
 				"--macula.gossip.cache.names=prices", "--spring.jackson.property-naming-strategy=SNAKE_CASE" };
@@ -115,12 +115,13 @@ class MixedClusterIntegrationTests {
 	}
 
 	/**
-	 * Each node has its own UDP port, so the nodes cannot find each other by multicast.
+	 * Each node has its own UDP port, which rules out multicast. The two joining nodes
+	 * can therefore find each other only through their configured peer.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "true", "false" })
 	@Requires(Build.Baseline.class)
-	void whenTheSeedRunsAnotherReleaseShouldLearnTheOtherNodesFromIt(boolean baselineSeed) throws Exception {
+	void nodesShouldFindEachOtherThroughAConfiguredPeerThatRunsADifferentRelease(boolean baselineSeed) throws Exception {
 		Node.Cluster seeds = new Node.Cluster(true);
 		String peers = "--macula.gossip.peers=127.0.0.1:" + seeds.port();
 		Build joining = baselineSeed ? Build.CURRENT : Build.BASELINE;
@@ -140,12 +141,13 @@ class MixedClusterIntegrationTests {
 	@Test
 	@Requires(Build.Baseline.class)
 	@Tag("slow")
-	void whenOneNodeLacksEventsEvictionAndLeadershipOthersShouldStillUseThem() throws Exception {
+	void whenClusterHasAnOldNodeNewerNodesShouldStillUseEventsEvictionsAndLeaderElection() throws Exception {
 		Node.Cluster cluster = new Node.Cluster(true);
 		String[] features = { "--spring.application.name=sample", "--macula.gossip.leader.enabled=true",
 				"--macula.gossip.cache.names=prices" };
 		try (Node baseline = Node.of(Build.OLDER, cluster)) {
-			// The older node starts first, so it would be elected if it were a candidate
+			// Start the old node first. It would then win the election if the newer nodes
+			// wrongly treated it as a candidate.
 			baseline.awaitStart();
 			try (Node first = Node.onSpringBoot3(cluster, features);
 					Node second = Node.onSpringBoot3(cluster, features)) {

@@ -57,7 +57,8 @@ final class Node implements AutoCloseable {
 	}
 
 	/**
-	 * Start {@link QuoteApplication} with the libraries in a build's sample.
+	 * Start {@link QuoteApplication} with the libraries packaged in the given build's
+	 * {@code sample-app} jar.
 	 */
 	static Node of(Build build, Cluster cluster, String... arguments) {
 		return of(build, List.of(), List.of(), cluster, arguments);

@@ -50,7 +50,7 @@ class PackagingIntegrationTests {
 	private Path directory;
 
 	@Test
-	void whenAProgramHasOnlyTheCoreShouldJoinACluster() throws Exception {
+	void programWithOnlyTheCoreJarShouldJoinACluster() throws Exception {
 		String classPath = jars(FRAMEWORK + "|macula-gossip-core");
 		compile("""
 				package app;
@@ -75,14 +75,15 @@ class PackagingIntegrationTests {
 	}
 
 	@Test
-	void whenAModuleRequiresTheLibraryShouldReadBothJars() throws Exception {
+	void javaModuleThatRequiresTheLibraryShouldAccessCoreAndAutoconfigureJars() throws Exception {
 		Path descriptor = Files.writeString(this.directory.resolve("module-info.java"),
 				"open module app { requires io.macula.gossip; }");
 		String modulePath = jars(BOOT + "|" + LIBRARY);
 		compile(APPLICATION, "-p", modulePath, descriptor.toString());
 		assertStarts("none", "-p", withProgram(modulePath), "--add-modules", "ALL-DEFAULT,ALL-MODULE-PATH", "-m",
 				"app/app.Main");
-		// Maven builds the module path from these requires directives
+		// Maven builds an application's module path from the requires directives, so they
+		// must name both jars
 		assertThat(ModuleFinder.of(files(LIBRARY).toArray(Path[]::new))
 			.find("io.macula.gossip")
 			.orElseThrow()
@@ -92,7 +93,7 @@ class PackagingIntegrationTests {
 	}
 
 	@Test
-	void whenTheJarsAreMergedShouldOverwriteNoFileAndStart() throws Exception {
+	void whenTheJarsAreMergedApplicationShouldStartWithoutFileConflicts() throws Exception {
 		for (Path file : files(LIBRARY).toList()) {
 			try (JarFile jar = new JarFile(file.toFile())) {
 				for (JarEntry entry : jar.stream()

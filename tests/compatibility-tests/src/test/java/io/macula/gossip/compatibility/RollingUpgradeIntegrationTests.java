@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests a rolling upgrade from the baseline release. Five instances are replaced one at a
- * time, while a cron job runs every second.
+ * Tests a rolling upgrade from the previous release (the baseline). Five instances are
+ * replaced one at a time, while a cron job runs every second.
  */
 @Requires(Build.Baseline.class)
 @Requires(Unix.class)
@@ -38,14 +38,14 @@ class RollingUpgradeIntegrationTests {
 	}
 
 	@Test
-	void whenUpgradedOneAtATimeShouldKeepOneLeaderAndRepeatNoCronRun() throws Exception {
+	void rollingUpgradeShouldNeverCauseTwoLeadersOrDuplicateCronRuns() throws Exception {
 		for (int i = 0; i < 5; i++) {
 			start(Build.BASELINE);
 		}
 		replaceLeader(Build.CURRENT);
 		replaceLeader(Build.CURRENT);
-		// This baseline instance is still a follower when the first upgraded instance
-		// leads. It is replaced last.
+		// Add one more instance of the previous release, so that an old follower is still
+		// running when the first upgraded instance becomes the leader
 		replaceLeader(Build.BASELINE);
 		replaceLeader(Build.CURRENT);
 		replaceLeader(Build.CURRENT);

@@ -72,7 +72,7 @@ class SecurityProviderIntegrationTests {
 	}
 
 	@Test
-	void whenBouncyCastleEmulatesOracleShouldEncrypt() throws Exception {
+	void whenBouncyCastleHasOracleEmulationEnabledShouldEncryptLinks() throws Exception {
 		try (Node node = start("bcprov-jdk18on", "SSLv3", "-Dorg.bouncycastle.emulate.oracle=true")) {
 			node.awaitLinkWith(ordinary);
 			assertThat(node.<Boolean>read(CLUSTER, "$.members[0].encrypted")).isTrue();
@@ -81,7 +81,7 @@ class SecurityProviderIntegrationTests {
 	}
 
 	@Test
-	void whenEncryptionIsRequiredButImpossibleShouldBeDownAndLinkWithNoNode() throws Exception {
+	void whenEncryptionIsRequiredButUnavailableShouldStayUnlinkedAndReportHealthDown() throws Exception {
 		try (Node node = start("", "TLSv1.3", "-Dmacula.gossip.distribution.encryption=required",
 				"-Dmanagement.endpoint.health.status.http-mapping.down=200")) {
 			node.awaitStart();
@@ -95,7 +95,7 @@ class SecurityProviderIntegrationTests {
 	}
 
 	@Test
-	void whenNodesShareNoAlgorithmShouldReportTlsFailureAndNotLinkUnencrypted() throws Exception {
+	void whenNodesShareNoTlsAlgorithmShouldWarnInsteadOfLinkingUnencrypted() throws Exception {
 		try (Node node = start("", "SSLv3", "-Djdk.tls.namedGroups=secp384r1")) {
 			node.awaitStart();
 			Awaitility.await()

@@ -42,7 +42,7 @@ class SpringBoot3Tests {
 	private GossipClusterService cluster;
 
 	@Test
-	void simulatedNodeShouldCallAHandlerWithARecord() {
+	void handlerShouldAnswerACallFromASimulatedNode() {
 		GossipTestNode billing = this.network.join("billing");
 		QuoteApplication.Quote answer = billing
 			.call(this.cluster.getNodeName(), "quotes", new QuoteApplication.Quote("apples", Instant.EPOCH, ""),
@@ -76,7 +76,7 @@ class SpringBoot3Tests {
 	 * method that Spring Boot 3.5 lacks would fail only at run time.
 	 */
 	@Test
-	void everySpringMemberThatTheLibraryUsesShouldExist() {
+	void everySpringMethodAndFieldThatTheLibraryUsesShouldExistInSpringBoot3() {
 		List<JavaAccess<?>> accesses = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
 			.withImportOption((location) -> !location.contains("/gossip/testing/"))
 			.importPackages("io.macula.gossip")

@@ -28,9 +28,10 @@ class WindowsIntegrationTests {
 	private static final Path WINDOWS = Build.CACHE.resolve("windows");
 
 	@Test
-	void whenOneNodeRunsOnWindowsShouldLinkAndNoticeWhenTheOtherStops() throws Exception {
+	void windowsNodeShouldLinkWithALinuxNodeUntilTheLinuxNodeStops() throws Exception {
 		String sample = Build.CURRENT.jar("sample-app").toString();
-		// Wine lacks what the JDK's default selector needs
+		// The JDK's default NIO selector does not work under Wine, so the command sets a
+		// different SelectorProvider
 		ProcessBuilder wine = new ProcessBuilder("wine", WINDOWS.resolve("jdk/Library/lib/jvm/bin/java.exe").toString(),
 				"-XX:TieredStopAtLevel=1",
 				"-Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.WindowsSelectorProvider", "-jar", "Z:" + sample,
