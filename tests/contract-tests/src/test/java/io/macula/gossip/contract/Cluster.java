@@ -64,7 +64,7 @@ public final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Start an application, and wait until it is connected with the others.
+	 * Start an application, and wait until it is connected with the other applications.
 	 */
 	public ConfigurableApplicationContext start(Class<?> source, Consumer<GenericApplicationContext> beans,
 			String... properties) {
@@ -92,7 +92,8 @@ public final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Start a candidate, and wait until it knows the leader.
+	 * Start an application that takes part in leader election, and wait until it knows
+	 * the leader.
 	 */
 	public ConfigurableApplicationContext startCandidate(Class<?> source, Consumer<GenericApplicationContext> beans,
 			String... properties) {
@@ -106,8 +107,9 @@ public final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Register the in-memory network as a bean. The network then waits for the
-	 * application's listeners and evictions, and no election takes place.
+	 * Register the in-memory network as a bean of the application. {@link #settle()} then
+	 * waits for that application's event listeners and cache evictions. The application
+	 * holds no leader election.
 	 */
 	public void control(GenericApplicationContext context) {
 		context.registerBean("network", GossipTestNetwork.class, () -> (GossipTestNetwork) this.network);

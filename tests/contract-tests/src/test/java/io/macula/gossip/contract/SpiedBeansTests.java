@@ -66,7 +66,7 @@ class SpiedBeansTests {
 	class WithAnElection {
 
 		@Test
-		void leaderShouldKeepLeadershipUntilItYields(@Autowired Leadership leadership,
+		void spiedLeadershipShouldStayLeaderUntilYieldIsCalled(@Autowired Leadership leadership,
 				@Autowired Application application) {
 			Awaitility.await().during(Duration.ofSeconds(1)).until(leadership::isLeader);
 			Awaitility.await().untilAsserted(() -> assertThat(application.seen()).containsExactly("granted"));
@@ -106,7 +106,7 @@ class SpiedBeansTests {
 		}
 
 		@Test
-		void reactivePublisherShouldPublish(@Autowired ReactiveClusterEventPublisher events) {
+		void spiedReactivePublisherShouldStillPublishEvents(@Autowired ReactiveClusterEventPublisher events) {
 			events.publishAfterCommit(new Note("reactive")).block();
 			assertThat(this.network.publishedEvents()).contains(new Note("reactive"));
 			then(events).should().publishAfterCommit(new Note("reactive"));
@@ -131,14 +131,14 @@ class SpiedBeansTests {
 		}
 
 		@Test
-		void pubSubShouldBroadcast(@Autowired PhoenixPubSub pubSub) {
+		void spiedPhoenixPubSubShouldStillBroadcastMessages(@Autowired PhoenixPubSub pubSub) {
 			pubSub.broadcast("rooms", "a");
 			assertThat(this.network.phoenixBroadcasts()).hasSize(1);
 			then(pubSub).should().broadcast("rooms", "a");
 		}
 
 		@Test
-		void serviceAndRpcShouldReachANode(@Autowired GossipClusterService cluster, @Autowired ErlangRpc rpc) {
+		void spiedClusterServiceAndErlangRpcShouldStillReachARemoteNode(@Autowired GossipClusterService cluster, @Autowired ErlangRpc rpc) {
 			GossipTestNode node = this.network.join("beam");
 			node.register("rex", (message) -> ListTerm.of(TupleTerm.of(AtomTerm.of("ok"), Term.of(42))));
 			assertThat(cluster.getConnected()).containsExactly(node.name());

@@ -26,14 +26,15 @@ import org.springframework.context.annotation.Import;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that standalone mode provides the bean of each feature without further
- * properties. This matters because a test's configuration file can hide the main one.
+ * Tests that standalone mode provides each feature's bean even if no property enables
+ * that feature. Such properties are missing when a test's configuration file replaces the
+ * application's main configuration file.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class StandaloneBeansContractTests {
 
 	@Test
-	void eachFeatureShouldHaveItsBeanAndActLocally(CapturedOutput output) {
+	void inStandaloneModeEachFeaturesBeanShouldWorkOnTheLocalInstance(CapturedOutput output) {
 		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 			.run("--macula.gossip.standalone=true")) {
 			Features features = context.getBean(Features.class);
@@ -53,7 +54,7 @@ class StandaloneBeansContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "macula.gossip.cache.names=prices", "macula.gossip.phoenix.pubsub=Shop.PubSub" })
-	void whenAChildContextHasItsOwnCachesShouldEvictFromThem(String property) {
+	void clusterCachesInAChildContextShouldEvictFromThatContextsCaches(String property) {
 		try (ConfigurableApplicationContext parent = new SpringApplicationBuilder(Parent.class)
 			.run("--macula.gossip.standalone=true");
 				ConfigurableApplicationContext child = new SpringApplicationBuilder(Application.class).parent(parent)

@@ -44,7 +44,7 @@ class StartUpContractTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 300 })
-	void whenABeanSendsBeforeTheNodeStartsShouldDeliverItsEventAndEviction(long startMillis) {
+	void eventAndEvictionSentBeforeTheNodeStartsShouldStillBeDelivered(long startMillis) {
 		ApplicationContext receiver = this.cluster.start(Receiver.class, PROPERTIES);
 		Cache prices = receiver.getBean(CacheManager.class).getCache("prices");
 		List.of("changed", "unchanged").forEach((key) -> prices.put(key, 1));
@@ -65,7 +65,7 @@ class StartUpContractTests {
 		AtomicBoolean first = new AtomicBoolean(true);
 		InstantSource clock = () -> {
 			if (first.getAndSet(false)) {
-				Awaitility.await("no eviction before the node has started")
+				Awaitility.await("the remote entry stays cached until the sending node has started")
 					.pollInterval(Duration.ofMillis(1))
 					.during(delay)
 					.until(() -> remote.get("changed") != null);
