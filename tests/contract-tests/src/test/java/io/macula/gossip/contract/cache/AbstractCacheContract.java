@@ -54,9 +54,9 @@ import org.springframework.data.domain.Sort;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Contract tests for cache eviction between two instances. After a change on one
- * instance, the other must not serve the old value. The eviction must have no other
- * effect on its cache.
+ * Contract tests for cache eviction between two instances. After a change on the sender,
+ * the receiver must not serve the old value. The eviction must have no side effect on the
+ * receiver's cache, such as a call to its loader or writer.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -110,11 +110,11 @@ abstract class AbstractCacheContract {
 			assertDrops(subject, "a", way.clears() || subject.hasWriter(), () -> {
 				long sent = Changes.sent(this.sender.context);
 				TestTransactions.commit(() -> way.evict(this.sender.context, this.sender.cache(subject), "a"));
-				assertThat(Changes.sent(this.sender.context) - sent).as("%s: evictions sent for %s", subject, way)
+				assertThat(Changes.sent(this.sender.context) - sent).as("cache %s: number of evictions sent for one %s operation", subject, way)
 					.isOne();
 			});
 			assertThat(Changes.sent(this.receiver.context))
-				.as("%s: the receiver sends no eviction back after %s", subject, way)
+				.as("cache %s: the receiver sends no eviction back after a %s operation", subject, way)
 				.isEqualTo(echoes);
 		});
 	}
@@ -141,7 +141,7 @@ abstract class AbstractCacheContract {
 	}
 
 	@Test
-	void whenKeyClassIsInAClosedModuleEachInstanceShouldLogTheFixOnce(CapturedOutput output) {
+	void whenKeyClassIsInAnUnopenedJavaModuleEachInstanceShouldSuggestOpeningItOnce(CapturedOutput output) {
 		Subject subject = new Subject(Store.SIMPLE, Option.PLAIN, this.direct);
 		Object closed = new UnixDomainPrincipal(() -> "ann", () -> "staff");
 		int start = output.length();
@@ -153,14 +153,14 @@ abstract class AbstractCacheContract {
 	}
 
 	@Test
-	void whenACacheIsClearedDuringADeleteShouldNotKeepTheOldRow() {
+	void whenCacheIsClearedWhileItsWriterDeletesARowShouldNotCacheTheOldRow() {
 		for (Way way : List.of(Way.CACHE_EVICT, Way.CLUSTER_EVICT)) {
 			assertDropsRowLoadedDuring("delete", (cache) -> way.evict(this.receiver.context, cache, "a"));
 		}
 	}
 
 	@Test
-	void evictionShouldKeepSimilarKeys() {
+	void evictionShouldNotRemoveEntriesWithSimilarKeys() {
 		Subject subject = new Subject(Store.CAFFEINE, Option.PLAIN, this.direct);
 		Cache cache = this.receiver.cache(subject);
 		List<Object> keys = Stream.concat(KEYS.stream(),
@@ -204,10 +204,11 @@ abstract class AbstractCacheContract {
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void whenAnotherInstanceCrashesShouldDropAllEntriesWithoutSideEffects(Subject subject) {
+	void whenAnotherInstanceCrashesShouldClearTheLocalCacheWithoutSideEffects(Subject subject) {
 		GossipClusterService service = Cluster.service(this.sender.context);
 		try {
-			// Simulate a crash: skip the notice that a closing application sends
+			// Simulate a crash by stopping only the cluster service. Closing the
+			// application would notify the receiver of an orderly shutdown.
 			assertDropsAll(subject, () -> {
 				service.stop();
 				this.cluster.awaitLinks();
@@ -222,7 +223,7 @@ abstract class AbstractCacheContract {
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void whenAKeyCannotBeIdentifiedShouldDropAllEntriesAndWarn(Subject subject, CapturedOutput output) {
+	void whenKeyTypeIsUnsupportedShouldClearTheWholeRemoteCacheAndWarn(Subject subject, CapturedOutput output) {
 		assertDrops(subject, Locale.FRENCH, true,
 				() -> this.sender.changes().evict(this.sender.cache(subject), Locale.FRENCH));
 		this.sender.changes().evict(this.sender.cache(subject), Locale.GERMAN);
@@ -231,7 +232,7 @@ abstract class AbstractCacheContract {
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void whenATransactionEvictsAndThenPutsShouldNotDeleteTheNewRow(Subject subject) {
+	void whenATransactionEvictsAndThenPutsAKeyCacheWriterShouldNotDeleteTheNewRow(Subject subject) {
 		this.sender.effects.get(subject).take();
 		TestTransactions.commit(() -> {
 			this.sender.changes().evict(this.sender.cache(subject), "a");
@@ -243,14 +244,14 @@ abstract class AbstractCacheContract {
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void whenAnEntryIsLoadingShouldDropItOnceItIsLoaded(Subject subject) {
+	void whenEvictionArrivesWhileCacheableMethodRunsShouldDropTheLoadedEntry(Subject subject) {
 		assertDropsLoaded(subject,
 				(meanwhile) -> this.receiver.changes().load(this.receiver.cache(subject), "a", meanwhile));
 	}
 
 	@ParameterizedTest
 	@MethodSource("loaders")
-	void whenTheStoreIsLoadingAnEntryShouldDropItOnceItIsLoaded(Subject subject) {
+	void whenEvictionArrivesWhileCacheLoaderRunsShouldDropTheLoadedEntry(Subject subject) {
 		assertDropsLoaded(subject, (meanwhile) -> {
 			this.receiver.effects.get(subject).during("load", () -> {
 				meanwhile.run();
@@ -262,7 +263,7 @@ abstract class AbstractCacheContract {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenACacheIsClearedDuringAWriteShouldNotKeepTheOldRow(boolean transactionAware) {
+	void whenCacheIsClearedWhileItsWriterUpdatesARowShouldNotCacheTheOldRow(boolean transactionAware) {
 		assertDropsRowLoadedDuring("write", (cache) -> TestTransactions.commit(() -> this.receiver.changes()
 			.put(transactionAware ? new TransactionAwareCacheDecorator(cache) : cache, "a")));
 	}
@@ -327,7 +328,7 @@ abstract class AbstractCacheContract {
 				.as("%s: a remote eviction does not call the cache writer", subject)
 				.doesNotContain("delete", "deleteAll");
 			assertThat(this.receiver.cache(subject).get("a", String.class))
-				.as("%s: an entry that was loading during %s is dropped", subject, way)
+				.as("cache %s: an entry is dropped if a remote %s arrives while it is loading", subject, way)
 				.isNull();
 		}
 	}
@@ -357,12 +358,12 @@ abstract class AbstractCacheContract {
 		this.receiver.effects.get(subject).take();
 		deliver(change);
 		assertThat(this.receiver.effects.get(subject).take())
-			.as("%s: side effects on the receiver of evicting key %s", subject, key)
+			.as("cache %s: evicting key %s causes no load, write, hit or expiry renewal on the receiver", subject, key)
 			.isEmpty();
 		assertThat(cache.get(key, String.class)).as("%s: the receiver drops the entry for key %s", subject, key)
 			.isNull();
 		assertThat(cache.get(OTHER, String.class))
-			.as("%s: an unrelated entry on the receiver after evicting key %s", subject, key)
+			.as("cache %s: value of an unrelated entry on the receiver after key %s is evicted", subject, key)
 			.isEqualTo(all ? null : "other");
 	}
 

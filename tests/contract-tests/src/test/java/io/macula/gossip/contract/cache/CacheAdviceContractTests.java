@@ -79,7 +79,7 @@ class CacheAdviceContractTests {
 
 	@ParameterizedTest
 	@MethodSource("applications")
-	void logAndEndpointShouldHaveEachWarningOnce(Class<?> application, String direct, List<String> expected,
+	void eachStartUpWarningShouldAppearOnceInTheLogAndInTheEndpoint(Class<?> application, String direct, List<String> expected,
 			CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(application, "macula.gossip.cache.names=*",
 				"macula.gossip.cache.direct-evictions=" + direct, "management.endpoints.web.exposure.include=gossip",
@@ -97,14 +97,14 @@ class CacheAdviceContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenCacheNamesIsAWildcardWithoutManagerOrResolverShouldWarn(boolean resolver, CapturedOutput output) {
+	void whenCacheNamesIsAWildcardButNoCacheManagerOrResolverExistsShouldWarn(boolean resolver, CapturedOutput output) {
 		this.cluster.start(resolver ? Changes.class : WithoutCaches.class, "macula.gossip.cache.names=*");
 		assertThat(Warnings.in(output)).hasSize(resolver ? 0 : 1)
 			.allMatch((line) -> line.matches(".*includes '\\*'.*no cache manager.*"));
 	}
 
 	@Test
-	void whenAStartUpCheckThrowsShouldStillStartAndEvict(CapturedOutput output) {
+	void whenInspectingCacheAnnotationsFailsAtStartUpShouldStillSendEvictions(CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Changes.class,
 				(beans) -> beans.registerBean("failing", CacheOperationSource.class, () -> (method, type) -> {
 					throw new IllegalStateException("Not ready");
@@ -116,7 +116,7 @@ class CacheAdviceContractTests {
 	}
 
 	@Test
-	void whenAnInstanceJoinsABusyClusterShouldNotReportMissedEvictions(CapturedOutput output) {
+	void newInstanceShouldNotReportEvictionsSentBeforeItJoinedAsMissed(CapturedOutput output) {
 		this.cluster.start(WithoutAnnotations.class, this.cluster::control, "macula.gossip.cache.names=prices")
 			.getBean(ClusterCaches.class)
 			.evict("prices", "a");

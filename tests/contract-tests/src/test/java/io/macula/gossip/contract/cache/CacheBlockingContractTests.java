@@ -67,7 +67,7 @@ class CacheBlockingContractTests {
 	@ParameterizedTest
 	@CsvSource({ "CAFFEINE, ASYNC, true, false", "CAFFEINE, ASYNC, false, false", "CAFFEINE, ASYNC, true, true",
 			"CAFFEINE, PLAIN, true, false", "SIMPLE, PLAIN, false, false", "SIMPLE, PLAIN, true, true" })
-	void runningLoadShouldNotBlockTheEndOfATransaction(Store store, Option option, boolean commits, boolean clears) {
+	void cacheLoadInProgressShouldNotBlockCommitOrRollback(Store store, Option option, boolean commits, boolean clears) {
 		Cache cache = store.create("prices", option, new SideEffects(), getClass().getClassLoader()).getCache("prices");
 		CompletableFuture<String> row = new CompletableFuture<>();
 		List<CompletableFuture<String>> loads = new ArrayList<>();
@@ -120,7 +120,7 @@ class CacheBlockingContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenALoaderIsSlowTheTransactionShouldEndAndTheNextReadShouldBeFresh(boolean clears) {
+	void whenTransactionCommitsDuringASlowCacheLoadTheNextReadShouldBeFresh(boolean clears) {
 		CompletableFuture<String> slow = new CompletableFuture<>();
 		Cache cache = loadingCache((key) -> slow.isDone() ? "new" : slow.join());
 		FutureTask<String> next = new FutureTask<>(() -> this.changes.read(cache, "a", "unused"));
@@ -154,12 +154,13 @@ class CacheBlockingContractTests {
 		});
 		commitDuringReads(cache, clears, 64, slow);
 		assertThat(this.changes.read(cache, "a", "unused")).isEqualTo("new");
-		// A clear is also repeated in the background
+		// Clearing the cache allows more loads, because the starter repeats the clear()
+		// call in the background
 		assertThat(loads).hasValueBetween(2, clears ? 4 : 2);
 	}
 
 	@Test
-	void whenTheEvictionAfterALoadFailsShouldWarn(CapturedOutput output) {
+	void whenEvictingAJustLoadedEntryFailsShouldWarnThatTheCacheMayBeStale(CapturedOutput output) {
 		CompletableFuture<String> slow = new CompletableFuture<>();
 		Cache cache = new CaffeineCache("failing", Caffeine.newBuilder().build((key) -> slow.join())) {
 

@@ -51,7 +51,7 @@ class CacheRecipeContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "false, ''", "true, ''", "true, true" })
-	void cachesInFieldsShouldBeEvictedOnBothInstances(boolean bootsManager, String direct, CapturedOutput output) {
+	void evictionFromACacheStoredInABeanFieldShouldApplyOnBothInstances(boolean bootsManager, String direct, CapturedOutput output) {
 		List<ConfigurableApplicationContext> instances = Stream
 			.generate(() -> this.cluster.start(bootsManager ? Caching.class : Application.class, this.cluster::control,
 					"macula.gossip.cache.names=tokens,roles", "macula.gossip.cache.direct-evictions=" + direct))
@@ -73,7 +73,7 @@ class CacheRecipeContractTests {
 	}
 
 	@Test
-	void entryThatJCacheRemovedShouldBeEvictedOnTheOtherInstance() {
+	void evictOnOthersShouldRemoveTheEntryFromTheRemoteJCache() {
 		ConfigurableApplicationContext sender = startWithJCache();
 		ConfigurableApplicationContext receiver = startWithJCache();
 		javax.cache.Cache<Object, Object> users = receiver.getBean(JCacheCacheManager.class)

@@ -108,7 +108,7 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@MethodSource("outerManagers")
-	void whenOneManagerBeanUsesAnotherShouldSendEachEvictionOnce(UnaryOperator<CacheManager> outer,
+	void whenCacheManagerBeansAreNestedShouldSendEachEvictionOnce(UnaryOperator<CacheManager> outer,
 			CapturedOutput output) {
 		Consumer<GenericApplicationContext> managers = (beans) -> {
 			this.cluster.control(beans);
@@ -123,9 +123,9 @@ class CacheSetupContractTests {
 			prices(receiver).put("a", "old");
 			long sent = Changes.sent(sender);
 			TestTransactions.commit(() -> way.evict(sender, prices(sender), "a"));
-			assertThat(Changes.sent(sender) - sent).as("evictions sent for %s", way).isOne();
+			assertThat(Changes.sent(sender) - sent).as("number of evictions sent for one %s operation", way).isOne();
 			Changes.deliver(this.cluster, sender, receiver);
-			assertThat(prices(receiver).get("a")).as("the receiver drops the entry after %s", way).isNull();
+			assertThat(prices(receiver).get("a")).as("the receiver drops its entry after a %s operation on the sender", way).isNull();
 		}
 		assertThat(Changes.sent(receiver)).isZero();
 		assertThat(Warnings.in(output)).isEmpty();
@@ -161,7 +161,7 @@ class CacheSetupContractTests {
 	}
 
 	@Test
-	void whenAManagerIsScopedShouldSendItsDirectEvictions(CapturedOutput output) {
+	void whenCacheManagerIsRefreshScopedCacheEvictCallShouldSendAnEviction(CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Refreshable.class, this.cluster::control, ALL, DIRECT);
 		prices(context).evict("a");
 		assertThat(Changes.sent(context)).isOne();
@@ -176,7 +176,7 @@ class CacheSetupContractTests {
 	}
 
 	@Test
-	void whenAManagerResetsItsCachesShouldSendAnEvictionForEach() {
+	void resetCachesShouldSendOneEvictionPerCache() {
 		assumeThat(ClassUtils.hasMethod(CaffeineCacheManager.class, "resetCaches"))
 			.as("this Spring version has CaffeineCacheManager.resetCaches()")
 			.isTrue();
@@ -186,7 +186,7 @@ class CacheSetupContractTests {
 	}
 
 	@Test
-	void whenAListedCacheCannotBeCreatedYetShouldStart() {
+	void whenAConfiguredCacheCannotBeCreatedYetApplicationShouldStillStart() {
 		ApplicationContext context = this.cluster.start(Annotated.class, PRICES, DIRECT, "spring.cache.type=caffeine",
 				"spring.cache.caffeine.spec=refreshAfterWrite=1m");
 		context.getBean(CaffeineCacheManager.class).setCacheLoader((key) -> "loaded");
@@ -194,7 +194,7 @@ class CacheSetupContractTests {
 	}
 
 	@Test
-	void whenAJCacheIsCreatedAgainShouldEvictFromTheNewOne() {
+	void whenAJCacheIsDestroyedAndRecreatedShouldEvictFromTheNewCache() {
 		JCacheCacheManager manager = (JCacheCacheManager) Store.JCACHE_EHCACHE.create("prices", Option.PLAIN,
 				new SideEffects(), new URLClassLoader(new URL[0]));
 		ApplicationContext context = start(manager, PRICES, DIRECT);
@@ -237,7 +237,7 @@ class CacheSetupContractTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.cache.type=caffeine", "spring.cache.type=simple",
 			"spring.main.lazy-initialization=true" })
-	void whenAnInstanceClearsAllCachesShouldAlsoClearRemotelyAListedCacheItNeverUsed(String property,
+	void clearingAllCachesShouldClearAConfiguredRemoteCacheEvenIfTheSenderNeverUsedIt(String property,
 			CapturedOutput output) {
 		String[] properties = { PRICES + ",usres", DIRECT, property };
 		CacheManager manager = this.cluster.start(Annotated.class, this.cluster::control, properties)
@@ -258,7 +258,7 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "*,1", "'*,prices',0" })
-	void whenOnlyTheWildcardMatchesACustomCacheClassShouldWarn(String names, int warnings, CapturedOutput output) {
+	void whenCacheOfACustomClassIsSelectedOnlyByTheWildcardShouldWarn(String names, int warnings, CapturedOutput output) {
 		ApplicationContext context = start(managerOf(new Traced(new CaffeineCacheManager().getCache("prices"))),
 				"macula.gossip.cache.names=" + names);
 		Way.CACHE_EVICT.evict(context, prices(context), "a");
@@ -267,7 +267,7 @@ class CacheSetupContractTests {
 	}
 
 	@Test
-	void whenAResolverCreatesManyCachesShouldRetainFewAndStillEvictFromOneInUse(CapturedOutput output) {
+	void whenCacheResolverCreatesManyCachesShouldRetainAtMost256AndStillEvictFromACacheInUse(CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Changes.class, this.cluster::control, ALL);
 		Changes changes = context.getBean(Changes.class);
 		List<WeakReference<Cache>> discarded = IntStream.range(0, 1000).mapToObj((index) -> {

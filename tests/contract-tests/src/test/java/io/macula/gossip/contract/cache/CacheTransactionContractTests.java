@@ -82,7 +82,7 @@ class CacheTransactionContractTests {
 
 	@ParameterizedTest
 	@MethodSource("ways")
-	void bothInstancesShouldBeAsFreshAsPlainSpring(Way way, String cache) {
+	void afterATransactionBothInstancesShouldReadFreshDataWheneverPlainSpringDoes(Way way, String cache) {
 		List<Call> fresh = Call.all().filter((call) -> isFreshAfter(call, way, cache, List.of(this.plain))).toList();
 		assertThat(fresh).contains(new Call(Outcome.ROLLBACK, Propagation.REQUIRES_NEW, Outcome.COMMIT, true))
 			.allMatch((call) -> isFreshAfter(call, way, cache, List.of(this.sender, this.receiver)));
@@ -90,7 +90,7 @@ class CacheTransactionContractTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "COMMIT", "ROLLBACK" })
-	void whenTheTransactionEndsShouldSendTheEvictionAndRepeatItLocally(Outcome outcome) {
+	void evictionInATransactionShouldBeSentAndRepeatedLocallyWhenTheTransactionEnds(Outcome outcome) {
 		Cache cache = cache(this.sender, "immediate");
 		long sent = Changes.sent(this.sender);
 		run(Propagation.REQUIRED, outcome, () -> {
@@ -152,8 +152,9 @@ class CacheTransactionContractTests {
 	}
 
 	/**
-	 * A call of a transactional method. By default, its {@code @CacheEvict} runs outside
-	 * its transaction and a direct eviction inside.
+	 * One way to call a transactional method. {@code evictsInside} covers both timings:
+	 * by default, {@code @CacheEvict} evicts after the method's transaction, whereas a
+	 * call to {@code Cache.evict} evicts inside that transaction.
 	 */
 	record Call(Outcome caller, Propagation propagation, Outcome outcome, boolean evictsInside) {
 

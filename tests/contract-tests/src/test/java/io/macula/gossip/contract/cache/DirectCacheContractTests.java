@@ -34,13 +34,13 @@ class DirectCacheContractTests extends AbstractCacheContract {
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void whenAnEntryIsLoadedDirectlyShouldDropItOnceItIsLoaded(Subject subject) {
+	void whenEvictionArrivesWhileCacheGetLoadsAValueShouldDropTheLoadedEntry(Subject subject) {
 		assertDropsLoaded(subject,
 				(meanwhile) -> this.receiver.cache(subject).get("a", Executors.callable(meanwhile, "old")));
 	}
 
 	@Test
-	void whenACacheIsClearedDuringADirectWriteShouldNotKeepTheOldRow() {
+	void whenCacheIsClearedDuringAWriteThroughPutShouldNotCacheTheOldRow() {
 		assertDropsRowLoadedDuring("write", (cache) -> cache.put("a", "new"));
 	}
 

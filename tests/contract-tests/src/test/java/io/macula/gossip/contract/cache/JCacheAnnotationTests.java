@@ -32,7 +32,7 @@ class JCacheAnnotationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "*", "prices,rates" })
-	void whenAJCacheAnnotationChangesACacheShouldReportItAsNotCovered(String names, CapturedOutput output) {
+	void whenAJCacheAnnotationChangesACacheShouldReportThatNoEvictionsAreSent(String names, CapturedOutput output) {
 		try (Cluster cluster = Cluster.inMemory()) {
 			ApplicationContext context = cluster.start(Prices.class, "macula.gossip.cache.names=" + names,
 					"management.endpoints.web.exposure.include=gossip");
@@ -48,7 +48,7 @@ class JCacheAnnotationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "rates,simple", "*,none" })
-	void whenNoEntryCanBeStaleShouldNotWarn(String names, String type, CapturedOutput output) {
+	void whenJCacheAnnotationsChangeOnlyUnlistedOrDisabledCachesShouldNotWarn(String names, String type, CapturedOutput output) {
 		try (Cluster cluster = Cluster.inMemory()) {
 			cluster.start(Prices.class, "macula.gossip.cache.names=" + names, "spring.cache.type=" + type);
 			assertThat(Warnings.in(output)).isEmpty();

@@ -8,7 +8,8 @@ enum Option {
 	PLAIN, TRANSACTION_AWARE, BY_VALUE, ASYNC, OFF_HEAP, TIME_TO_IDLE, STATISTICS, LOADER, WRITER,
 
 	/**
-	 * A writer in the provider's own configuration, not in JCache's.
+	 * A cache writer that is configured through the cache provider's own API, so JCache's
+	 * configuration does not show it.
 	 */
 	NATIVE_WRITER
 

@@ -57,7 +57,7 @@ class SeveralManagersContractTests {
 
 	@ParameterizedTest
 	@MethodSource("otherManagers")
-	void whenThereAreTwoManagersShouldNotCreateListedCachesAtStartUp(UnaryOperator<CacheManager> other) {
+	void whenThereAreTwoCacheManagersShouldNotCreateConfiguredCachesAtStartUp(UnaryOperator<CacheManager> other) {
 		CacheManager caffeine = new CaffeineCacheManager();
 		ApplicationContext context = this.cluster.start(Prices.class, (beans) -> {
 			beans.registerBean("caffeine", CacheManager.class, () -> caffeine);
@@ -73,7 +73,7 @@ class SeveralManagersContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true, true", "true, false", "false, true", "false, false" })
-	void whenAManagerIsAnInnerBeanShouldCacheAndEvict(boolean composite, boolean listsItsCache, CapturedOutput output) {
+	void whenCacheManagerIsAnInnerBeanEvictionsShouldReachTheOtherInstance(boolean composite, boolean listsItsCache, CapturedOutput output) {
 		Consumer<GenericApplicationContext> managers = (beans) -> {
 			this.cluster.control(beans);
 			RootBeanDefinition inner = new RootBeanDefinition(ConcurrentMapCacheManager.class);

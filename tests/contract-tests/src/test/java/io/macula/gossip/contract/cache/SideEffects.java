@@ -20,7 +20,8 @@ import org.ehcache.spi.loaderwriter.CacheLoaderWriter;
 public final class SideEffects {
 
 	/**
-	 * The recorder for the next {@link Table} that Ehcache creates from its XML file.
+	 * Passes a recorder to the next {@link Table}. Ehcache creates that object from its
+	 * XML file, so it cannot take a constructor argument.
 	 */
 	static final ThreadLocal<SideEffects> CURRENT = new ThreadLocal<>();
 
@@ -37,8 +38,8 @@ public final class SideEffects {
 	}
 
 	/**
-	 * Run an action inside the next call with the given name. That call returns the
-	 * action's result.
+	 * Run an action inside the next loader or writer call with the given name, such as
+	 * {@code load}. That call returns the action's result.
 	 */
 	void during(String call, Supplier<Object> action) {
 		this.actions.put(call, action);

@@ -38,7 +38,8 @@ enum Way {
 			case DIRECT_EVICT_IF_PRESENT -> () -> cache.evictIfPresent(key);
 			case DIRECT_CLEAR -> cache::clear;
 			case DIRECT_INVALIDATE -> cache::invalidate;
-			// The endpoint's package differs between the versions of Spring Boot
+			// Use reflection, because the endpoint's package differs between Spring Boot
+			// versions
 			case DIRECT_ACTUATOR -> () -> ReflectionTestUtils.invokeMethod(context.getBean("cachesEndpoint"),
 					"clearCache", cache.getName(), cache.getName());
 		};
