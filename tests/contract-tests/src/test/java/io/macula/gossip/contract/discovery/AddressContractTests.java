@@ -77,7 +77,7 @@ class AddressContractTests {
 
 	@ParameterizedTest
 	@MethodSource("forms")
-	void jarShouldBeReachableAtItsPublishedAddress(Form form) {
+	void applicationWithAnEmbeddedServerShouldBeReachableAtItsPublishedAddress(Form form) {
 		try (ConfigurableApplicationContext context = cluster.start(Shop.class,
 				form.properties("server.servlet.context-path=" + form.path()))) {
 			assertCallable();
@@ -99,7 +99,8 @@ class AddressContractTests {
 		int port = Loopback.freePort();
 		try (AutoCloseable container = deploy(form, port, "macula.gossip.discovery.port=" + port, (context) -> {
 		})) {
-			// Spring Boot 4 starts no management server in a WAR
+			// Spring Boot 4 starts no separate management server in a WAR, so only the
+			// application port can be called
 			if (form.managementPort() && !SpringBootVersion.getVersion().startsWith("3.")) {
 				assertServes();
 			}
@@ -162,7 +163,7 @@ class AddressContractTests {
 	}
 
 	@Test
-	void whenAWarDoesNotKnowItsPortShouldPublishNoPort() throws Exception {
+	void whenAWarHasNoDiscoveryPortConfiguredShouldPublishNoHttpPort() throws Exception {
 		AtomicReference<ApplicationContext> war = new AtomicReference<>();
 		try (AutoCloseable container = deploy(new Form("/shop", true), Loopback.freePort(), "server.port=8080",
 				war::set)) {
@@ -171,7 +172,7 @@ class AddressContractTests {
 	}
 
 	@Test
-	void whenTheServerIsOffShouldPublishNoPort() {
+	void whenTheWebServerIsDisabledShouldPublishNoPort() {
 		try (ConfigurableApplicationContext context = cluster.start(Shop.class, WEB, "server.port=-1")) {
 			assertThat(Cluster.service(context).getMetadata()).doesNotContainKeys(ServiceMetadata.HTTP_PORT,
 					ServiceMetadata.MANAGEMENT_PORT);
@@ -200,7 +201,7 @@ class AddressContractTests {
 	}
 
 	@Test
-	void whenAllWebContextsOrANonWebContextRefuseTrafficShouldNotBeReady() {
+	void nodeShouldNotBeReadyIfAllWebContextsOrAnyNonWebContextRefuseTraffic() {
 		try (ConfigurableApplicationContext parent = cluster.start(Parent.class);
 				GenericApplicationContext worker = new GenericApplicationContext(parent)) {
 			worker.refresh();

@@ -100,12 +100,13 @@ class LoadBalancerContractTests {
 	void discoveredInstancesShouldBeBalancedLikeStaticallyListedOnes(Setup setup) {
 		callers.forEach((reactive, caller) -> {
 			for (String service : List.of("listed-" + setup, "joined-" + setup)) {
-				// Health checks admit the instances one by one
+				// Retry, because the load balancer uses an instance only after its first
+				// health check has passed
 				Awaitility.await()
 					.atMost(Duration.ofSeconds(20))
 					.ignoreExceptions()
 					.untilAsserted(() -> assertThat(call(caller, service, setup))
-						.as("servers that responded for %s (reactive: %s)", service, reactive)
+						.as("names of the servers that answered the calls to service %s (reactive: %s)", service, reactive)
 						.matches(setup.responses()));
 			}
 			assertThat(caller.getBean(DiscoveryClient.class).getInstances("joined-" + setup)).hasSize(3)
