@@ -55,7 +55,7 @@ class EpmdPortContractTests {
 	@ParameterizedTest
 	@CsvSource({ "CLOSES, secret=hush", "IS_SILENT, secret=hush", "SPEAKS_HTTP, secret=hush",
 			"CLOSES, distribution.connect-to=proven-each-time" })
-	void whenNoSettingNeedsEpmdShouldStayUpAndLink(Program program, String setting, CapturedOutput output)
+	void whenEpmdPortIsTakenButNoSettingNeedsEpmdNodeShouldStayHealthy(Program program, String setting, CapturedOutput output)
 			throws IOException {
 		takePort(program);
 		ConfigurableApplicationContext first = start(setting);
@@ -77,7 +77,7 @@ class EpmdPortContractTests {
 	@ValueSource(strings = { "distribution.cookie=chocolate", "distribution.accepted-cookies=chocolate",
 			"erlang-nodes=app@127.0.0.1", "phoenix.pubsub=MyApp.PubSub", "protocol=libcluster",
 			"distribution.hidden=false", "distribution.connect-to=announced" })
-	void whenASettingNeedsEpmdALoneNodeShouldBeDown(String setting, CapturedOutput output) throws IOException {
+	void whenEpmdPortIsTakenAndASettingNeedsEpmdALoneNodeShouldReportHealthDown(String setting, CapturedOutput output) throws IOException {
 		takePort(Program.CLOSES);
 		ConfigurableApplicationContext context = start(setting);
 		assertThat(awaitLine(output, UNREGISTERED)).contains("WARN", "container");
@@ -85,7 +85,7 @@ class EpmdPortContractTests {
 	}
 
 	@Test
-	void whenThePortIsFreedShouldServeEpmdAndDropTheWarning(CapturedOutput output) throws Exception {
+	void whenEpmdPortBecomesFreeShouldServeEpmdAndClearTheWarning(CapturedOutput output) throws Exception {
 		takePort(Program.CLOSES);
 		ConfigurableApplicationContext context = start("secret=hush");
 		awaitLine(output, UNREGISTERED);
@@ -95,7 +95,7 @@ class EpmdPortContractTests {
 	}
 
 	@Test
-	void nodeShouldLogThatItServesEpmdAtStartUpAndAfterATakeover(CapturedOutput output) {
+	void nodeShouldLogWheneverItStartsServingEpmd(CapturedOutput output) {
 		ConfigurableApplicationContext first = start("secret=hush");
 		assertThat(awaitLine(output, SERVING)).contains("INFO", "port " + this.cluster.epmdPort(),
 				"macula.gossip.distribution.embedded-epmd=false");
@@ -158,8 +158,8 @@ class EpmdPortContractTests {
 	}
 
 	/**
-	 * What the program on the port does with a connection. An EPMD in a container closes
-	 * it.
+	 * How the program that occupies the EPMD port treats a connection. {@code CLOSES}
+	 * imitates an EPMD that runs in a container.
 	 */
 	enum Program {
 

@@ -26,8 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests common set-up mistakes with two nodes on two hosts. Either the nodes link, or the
- * first node logs a working fix within a minute. A correct set-up logs no such line.
+ * Tests common set-up mistakes with two nodes on two hosts. If the nodes cannot link, the
+ * first node must log how to fix the mistake within a minute, and that fix must work. A
+ * correct set-up must log no such advice.
  */
 @Tag("slow")
 @Tag("once")
@@ -44,7 +45,10 @@ class FirstClusterContractTests {
 
 	private static final String BUNDLE = "distribution.ssl.bundle=links";
 
-	/** Longer than a node takes to report an unlinked one. */
+	/**
+	 * How long to watch the log for unwanted warnings. This is longer than a node takes
+	 * to report a node that it cannot link with.
+	 */
 	private static final Duration QUIET = Duration.ofSeconds(45);
 
 	private static final int MAX_LINE_LENGTH = 700;
@@ -68,7 +72,7 @@ class FirstClusterContractTests {
 	}
 
 	@TestFactory
-	List<DynamicTest> whenANodeStaysUnlinkedShouldLogTheFixOnce() {
+	List<DynamicTest> whenAnAnnouncedNodeCannotBeLinkedShouldLogHowToFixItOnce() {
 		return List.of(
 				unlinked("a name that only its host resolves", (hosts) -> hosts.startBoth("node-name=app@box{n}"),
 						"WARN", "'box2' does not resolve: add it to DNS.* default without macula.gossip.node-name",
@@ -145,7 +149,7 @@ class FirstClusterContractTests {
 	}
 
 	@TestFactory
-	List<DynamicTest> whenACauseHasASpecificWarningShouldNotAlsoLogTheGenericOne() {
+	List<DynamicTest> whenALinkFailureHasASpecificWarningShouldNotAlsoLogTheGenericWarning() {
 		return List.of(
 				ownWarning("a name at localhost on one node, without a secret",
 						(hosts) -> hosts.start(1, "secret=").start(2, "secret=", "node-name=app@localhost"),
@@ -209,7 +213,7 @@ class FirstClusterContractTests {
 
 	@TestFactory
 	@RequiresBeam
-	List<DynamicTest> whenAnErlangNodeDialsShouldLinkOrReportTheCookieMismatch() {
+	List<DynamicTest> setUpWithErlangShouldWarnOnlyIfTheCookiesDiffer() {
 		return List.of(
 				ownWarning("an Erlang node with its own cookie", (hosts) -> hosts.start(1).startErlang(),
 						"another cookie.*macula.gossip.distribution.cookie",

@@ -51,7 +51,8 @@ final class Hosts implements AutoCloseable {
 	}
 
 	/**
-	 * Let both hosts accept only announcements and these TCP ports.
+	 * Add a firewall to both hosts that accepts only UDP announcements and the given TCP
+	 * ports.
 	 */
 	Hosts firewalls(String tcpPorts) {
 		return network("firewall", 1, 45892, tcpPorts).network("firewall", 2, 45892, tcpPorts);
@@ -74,7 +75,8 @@ final class Hosts implements AutoCloseable {
 		network("up", 4);
 		for (int host = 1; host <= 2; host++) {
 			network("container", host, host + 2, "udp:45892:45892", "tcp:" + publishedLinkPort + ":9100");
-			// As with Docker, a container reaches its own published ports
+			// Enable hairpin mode, so that a container can reach its own published ports,
+			// as with Docker
 			network("exec", host, "ip", "link", "set", "veth" + (host + 2), "type", "bridge_slave", "hairpin", "on");
 			start(host + 2, StringUtils.concatenateStringArrays(forHost(host, settings),
 					new String[] { "peers=10.77.0.1,10.77.0.2", "distribution.port=9100" }));

@@ -65,7 +65,7 @@ class InMemoryFirstClusterContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "secret=hush, WARN", "trust-open-cluster=false, WARN", "distribution.cookie=chocolate, INFO" })
-	void whenANodeStaysUnlinkedShouldLogTheReasonOnceAndStayHealthy(String setting, String level,
+	void whenAnAnnouncedNodeCannotBeLinkedShouldLogTheReasonOnceAndStayHealthy(String setting, String level,
 			CapturedOutput output) {
 		this.contextRunner.withPropertyValues("macula.gossip." + setting).run((context) -> {
 			startOther(context, announcingAs("other@192.0.2.1"));
@@ -97,7 +97,7 @@ class InMemoryFirstClusterContractTests {
 	}
 
 	@Test
-	void whenNodesWithoutAKeyUseDifferentProtocolsEachShouldLogTheMismatchOnce(CapturedOutput output) {
+	void whenNodesWithoutASecretUseDifferentProtocolsEachNodeShouldLogTheMismatchOnce(CapturedOutput output) {
 		this.contextRunner.run((context) -> {
 			startOther(context, (builder) -> builder.protocol(Protocol.LIBCLUSTER).addr("230.1.1.251"));
 			this.network.advance(Duration.ofMinutes(1));
@@ -135,7 +135,7 @@ class InMemoryFirstClusterContractTests {
 			PEERS,         peers,         ${MACULA_GOSSIP_PEERS},      0
 			PEERS,         port,          45900,                       0
 			""")
-	void whenAnEmptyEnvironmentVariableHidesAValueShouldLogTheVariableOnce(String variable, String property,
+	void whenAnEmptyEnvironmentVariableOverridesAPropertyShouldLogTheVariableNameOnce(String variable, String property,
 			String value, int lines, CapturedOutput output) {
 		withEmptyVariable(variable, property, value).run((context) -> {
 			assertThat(context).hasNotFailed();
@@ -179,7 +179,7 @@ class InMemoryFirstClusterContractTests {
 			PORT,          45900 # a comment,   45900,               0
 			SECRET,        hush,                another,             1
 			""")
-	void whenAVariableInAFileIsAlsoExportedShouldWarnOnlyIfTheValuesDiffer(String variable, String inFile,
+	void whenVariableIsSetInBothFileAndEnvironmentShouldWarnOnlyIfValuesDiffer(String variable, String inFile,
 			String exported, int lines, CapturedOutput output) {
 		withVariable(variable, exported, Map.of("MACULA_GOSSIP_" + variable, inFile)).run((context) -> {
 			assertThat(context).hasNotFailed();
@@ -188,14 +188,14 @@ class InMemoryFirstClusterContractTests {
 	}
 
 	@Test
-	void whenAMetadataVariableInAFileMatchesOnlyAnotherEntrysValueShouldWarn(CapturedOutput output) {
+	void metadataVariableInAFileShouldCauseAWarningEvenIfAnotherVariableHasTheSameValue(CapturedOutput output) {
 		withVariable("METADATA_RACK", "a", Map.of("MACULA_GOSSIP_METADATA_ZONE", "a"))
 			.run((context) -> assertThat(lines(output, "is ignored")).hasSize(1));
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "first-half${unset}second-half", "first-half${my.key}second-half" })
-	void whenAnEmptyVariableHidesAKeyWithAPlaceholderShouldNotLogTheKey(String key, CapturedOutput output) {
+	void whenAnEmptyVariableOverridesASecretContainingAPlaceholderShouldNotLogTheSecret(String key, CapturedOutput output) {
 		LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
 		logging.setLogLevel("io.macula", LogLevel.DEBUG);
 		try {
