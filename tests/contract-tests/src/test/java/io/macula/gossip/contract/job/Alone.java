@@ -16,7 +16,10 @@ enum Alone {
 	PLAIN_SPRING("macula.gossip.enabled=false",
 			"spring.autoconfigure.exclude=io.macula.gossip.autoconfigure.leader.GossipLeaderAutoConfiguration"),
 
-	/** Also sets the interface, so that a release without this mode stays on loopback. */
+	/**
+	 * Standalone mode. The interface is set as a precaution: a release that lacks this
+	 * mode would otherwise use the real network.
+	 */
 	STANDALONE("macula.gossip.standalone=true", "macula.gossip.interfaces=127.0.0.1");
 
 	private final String[] properties;

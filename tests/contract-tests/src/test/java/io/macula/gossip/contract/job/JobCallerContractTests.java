@@ -67,7 +67,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenTheLeaderIsDownOnlyItsSuccessorShouldGetTheEvent(CapturedOutput output) {
+	void whenTheLeaderGoesDownOnlyTheNewLeaderShouldRunLeaderOnlyNodeDownListeners(CapturedOutput output) {
 		List<ApplicationContext> instances = Stream.generate(() -> start(Departures.class))
 			.limit(3)
 			.collect(Collectors.toList());
@@ -75,7 +75,8 @@ class JobCallerContractTests {
 			ApplicationContext leader = leaderOf(instances);
 			instances.remove(leader);
 			NodeName name = Cluster.service(leader).getNodeName();
-			// The node leaves without a handover
+			// Stop only the cluster service, so that the leader leaves without handing
+			// over leadership
 			Cluster.service(leader).stop();
 			ApplicationContext successor = leaderOf(instances);
 			Awaitility.await()
@@ -125,7 +126,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenAnInstanceGetsAnEventBeforeItKnowsTheLeaderShouldNotWarn(CapturedOutput output) {
+	void whenNodeUpListenerIsSkippedBeforeTheLeaderIsKnownShouldNotWarn(CapturedOutput output) {
 		ApplicationContext leader = start(Application.class);
 		NodeUpEvent event = new NodeUpEvent(Cluster.service(leader),
 				Cluster.service(leader).getTrustedNodes().iterator().next());
@@ -147,7 +148,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenAJobIsCalledDuringItsCatchUpRunShouldRunOrWarn(CapturedOutput output) throws Exception {
+	void whenAJobIsCalledDuringItsCatchUpRunShouldWarnOnlyIfADifferentJobsCallIsSkipped(CapturedOutput output) throws Exception {
 		ApplicationContext leader = start(Slow.class);
 		Slow job = leader.getBean(Slow.class);
 		try {
@@ -168,13 +169,13 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenAListenerInterfaceBypassesTheProxyShouldWarn(CapturedOutput output) {
+	void whenLeaderOnlyIsOnAGossipListenerMethodThatBypassesTheProxyShouldWarn(CapturedOutput output) {
 		start(Bypassed.class);
 		assertThat(Warnings.in(output)).singleElement().asString().contains("onNodeDown", "@EventListener");
 	}
 
 	@Test
-	void deferredListenerShouldRunNestedCallsInlineAndNotBlockOtherListeners() {
+	void listenerDeferredUntilElectionShouldRunNestedCallsInlineWithoutBlockingOtherListeners() {
 		ApplicationContext first = start(Application.class);
 		ApplicationContext second = this.cluster.startCandidate(Held.class, (beans) -> beans.registerBean(Work.class));
 		AvailabilityChangeEvent.publish(second, ReadinessState.REFUSING_TRAFFIC);
@@ -185,7 +186,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenOnlyAFollowerGetsACallShouldLogTheSkipOnce(CapturedOutput output) {
+	void whenAFollowerSkipsALeaderOnlyListenerRepeatedlyShouldLogOnlyOnce(CapturedOutput output) {
 		start(Local.class);
 		ApplicationContext follower = start(Local.class);
 		follower.publishEvent("first");

@@ -110,7 +110,7 @@ class JobCompletionContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { CronJob.class, MonoJob.class })
-	void whenStandaloneARunningJobShouldFinishToo(Class<?> application) {
+	void inStandaloneModeARunningJobShouldFinishBeforeTheBeansThatItUsesStop(Class<?> application) {
 		stopDuringTheJob(Alone.STANDALONE.start(application, beans(Scheduler.VIRTUAL_THREADS)::accept,
 				Scheduler.VIRTUAL_THREADS.property));
 		assertThat(this.steps.done).isEqualTo(ALL_STEPS);
@@ -118,7 +118,7 @@ class JobCompletionContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { CronJob.class, JobOnEveryInstance.class })
-	void whenSpringAwaitsAJobOnlyAtBeanDestructionTheJobShouldStillUseItsExecutor(Class<?> application) {
+	void whenAwaitTerminationIsSetAJobThatOutlastsTheShutdownPhaseShouldStillUseItsExecutor(Class<?> application) {
 		stopDuringTheJob(start(application, Scheduler.ONE_THREAD,
 				Stream.concat(AWAIT_BOTH.stream(), Stream.of("spring.lifecycle.timeout-per-shutdown-phase=100ms"))
 					.toList()));
@@ -128,7 +128,7 @@ class JobCompletionContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { CronJob.class, MonoJob.class })
-	void whenAJobOutlastsTheTimeoutShouldNameItInAWarning(Class<?> application, CapturedOutput output) {
+	void whenAJobOutlastsTheShutdownTimeoutShouldNameTheJobInAWarning(Class<?> application, CapturedOutput output) {
 		ConfigurableApplicationContext context = start(application, Scheduler.VIRTUAL_THREADS,
 				List.of("spring.lifecycle.timeout-per-shutdown-phase=500ms"));
 		Awaitility.await().untilTrue(this.steps.begun);
@@ -146,7 +146,8 @@ class JobCompletionContractTests {
 			closed.complete(true);
 		};
 		this.steps.mayContinue.complete(true);
-		// Waiting for the job would make close() take the full 20 s
+		// If close() waited for the job that called it, close() would block until its 20
+		// s timeout
 		assertThat(closed).succeedsWithin(Duration.ofSeconds(15));
 		assertThat(Warnings.in(output)).isEmpty();
 	}
@@ -164,8 +165,8 @@ class JobCompletionContractTests {
 	}
 
 	/**
-	 * Close the context during the job. The job resumes after 3 s, when a shutdown that
-	 * did not wait for it would have ended.
+	 * Close the context while the job is blocked, and unblock the job 3 s later. A
+	 * shutdown that does not wait for the job would have ended by then.
 	 */
 	private void stopDuringTheJob(ConfigurableApplicationContext context) {
 		Awaitility.await().untilTrue(this.steps.begun);
@@ -190,7 +191,8 @@ class JobCompletionContractTests {
 	}
 
 	/**
-	 * Stops in phase 0 and has a destroy method, like a connection factory.
+	 * A bean that the job uses. Like a connection factory, it stops in lifecycle phase 0
+	 * and has a destroy method.
 	 */
 	static class Connections implements SmartLifecycle, DisposableBean {
 

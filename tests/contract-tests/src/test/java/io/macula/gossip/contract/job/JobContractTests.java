@@ -117,8 +117,9 @@ class JobContractTests {
 	}
 
 	/**
-	 * On a slow machine, the cron time can pass while the jobs are being scheduled. The
-	 * scenario then starts again, before it has asserted anything.
+	 * Run a scenario whose cron jobs are due in a few seconds. On a slow machine, that
+	 * time can pass while the jobs are being scheduled. The scenario then returns {@code
+	 * false} without asserting anything, and is repeated with a later due time.
 	 */
 	private void withEnoughLeadTime(IntPredicate scenario) {
 		for (int seconds = 2; !scenario.test(seconds); seconds *= 3) {

@@ -47,7 +47,7 @@ class JobReportContractTests {
 	}
 
 	@Test
-	void whenABeanBypassesItsProxyShouldWarnWithTheMethodName(CapturedOutput output) {
+	void whenABeanCallsItsOwnLeaderOnlyMethodShouldWarnWithTheMethodName(CapturedOutput output) {
 		start(SelfCalls.class);
 		assertThat(Warnings.in(output)).allMatch((line) -> line.contains("another bean"))
 			.map((line) -> line.replaceFirst(".*SelfCalls\\.(\\w+) .*", "$1"))
@@ -81,7 +81,7 @@ class JobReportContractTests {
 	}
 
 	@Test
-	void whenRunsOverlapOnTheLeaderShouldAllowItAndLogItOnce(CapturedOutput output) {
+	void whenExecutionsOfAJobOverlapOnTheLeaderShouldLogTheOverlapOnce(CapturedOutput output) {
 		ApplicationContext context = this.cluster.startCandidate(Application.class, Scheduler.VIRTUAL_THREADS::register,
 				Scheduler.VIRTUAL_THREADS.property);
 		AtomicInteger running = new AtomicInteger();
@@ -100,7 +100,7 @@ class JobReportContractTests {
 	}
 
 	@Test
-	void meterShouldCountRunsByOutcomeAndIgnoreSkippedCalls() {
+	void meterShouldCountJobExecutionsByOutcomeAndIgnoreSkippedCalls() {
 		ApplicationContext leader = start(Application.class);
 		ApplicationContext follower = start(Application.class);
 		for (ApplicationContext context : List.of(leader, follower)) {

@@ -58,8 +58,8 @@ class JobShutdownContractTests {
 	private static final String TIMEOUT = "spring.lifecycle.timeout-per-shutdown-phase=2s";
 
 	/**
-	 * Maximum time to close a context. A wait that ignored Spring's timeout would take 20
-	 * s.
+	 * Maximum time that closing a context may take. If the starter ignored Spring's
+	 * shutdown timeout, it would wait 20 seconds for the job.
 	 */
 	private static final Duration LIMIT = Duration.ofSeconds(12);
 
@@ -88,7 +88,7 @@ class JobShutdownContractTests {
 
 	@ParameterizedTest
 	@MethodSource("applications")
-	void whenAJobOutlastsTheTimeoutShouldInterruptItAndThenLetTheSuccessorStartIt(Class<?> application,
+	void whenAJobOutlastsTheShutdownTimeoutShouldInterruptItBeforeTheNextLeaderStartsIt(Class<?> application,
 			Scheduler scheduler, String property) {
 		ConfigurableApplicationContext leader = startBoth(application, scheduler, TIMEOUT, property,
 				"spring.task.scheduling.shutdown.await-termination-period=" + (property.contains("await") ? "2s" : ""));
@@ -100,7 +100,7 @@ class JobShutdownContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { StartUpTask.class, StartUpTaskThatCallsAJob.class })
-	void startUpTaskShouldBeInterruptedWithoutWaitingForTheTimeout(Class<?> application) {
+	void shutdownShouldInterruptAStartUpTaskWithoutWaitingForTheTimeout(Class<?> application) {
 		ConfigurableApplicationContext leader = this.cluster.startCandidate(application, this.stopping::register);
 		Awaitility.await().until(() -> this.stopping.running.get() > 0);
 		assertThat(timeToClose(leader)).isLessThan(LIMIT);
@@ -119,7 +119,7 @@ class JobShutdownContractTests {
 	}
 
 	@Test
-	void whenAJobIgnoresTheInterruptShouldStopAndKeepTheSuccessorFromStartingIt() {
+	void whenAJobIgnoresTheShutdownInterruptTheNextLeaderShouldNotStartThatJob() {
 		this.stopping.interruptible = false;
 		ConfigurableApplicationContext leader = startBoth(CronJob.class, Scheduler.ONE_THREAD, TIMEOUT);
 		assertThat(timeToClose(leader)).isLessThan(LIMIT);
@@ -128,7 +128,7 @@ class JobShutdownContractTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "ONE_THREAD", "VIRTUAL_THREADS" })
-	void whenAJobEndsWithinSpringsTimeoutShouldNotInterruptOrWarn(Scheduler scheduler, CapturedOutput output) {
+	void whenAJobEndsWithinTheShutdownTimeoutShouldNotInterruptItOrWarn(Scheduler scheduler, CapturedOutput output) {
 		ConfigurableApplicationContext leader = startBoth(DelayedJob.class, scheduler);
 		CompletableFuture<Void> closed = CompletableFuture.runAsync(leader::close);
 		Awaitility.await().during(Duration.ofSeconds(4)).until(() -> this.stopping.running.get() == 1);
@@ -140,7 +140,7 @@ class JobShutdownContractTests {
 	}
 
 	@Test
-	void whenAStartUpTaskUsesAnIdleExecutorShouldInterruptItBeforeItsBeanIsDestroyed() {
+	void whenStartUpTaskDependsOnAnIdleExecutorShouldInterruptTheTaskBeforeDestroyingItsBean() {
 		ConfigurableApplicationContext leader = this.cluster.startCandidate(TaskWithAnExecutor.class,
 				this.stopping::register);
 		Awaitility.await().until(() -> this.stopping.running.get() > 0);
@@ -149,7 +149,7 @@ class JobShutdownContractTests {
 	}
 
 	@Test
-	void whenARevokedListenerEndsWithinSpringsTimeoutShouldWaitForIt() {
+	void shutdownShouldWaitForALeadershipRevokedListenerThatEndsWithinTheTimeout() {
 		ConfigurableApplicationContext leader = this.cluster.startCandidate(OnlyAListener.class,
 				this.stopping::register);
 		CompletableFuture<Void> closed = CompletableFuture.runAsync(leader::close);
@@ -161,7 +161,7 @@ class JobShutdownContractTests {
 	}
 
 	@Test
-	void whenTwoOfThreeInstancesAreStoppingTheThirdShouldLeadUntilTheyLeave() {
+	void stoppingInstancesShouldStillCountTowardsMinimumNodesForTheNextLeader() {
 		String minimum = "macula.gossip.leader.minimum-nodes=2";
 		ConfigurableApplicationContext first = this.cluster.start(SlowToStop.class, this.stopping::register, minimum,
 				"spring.profiles.active=candidate");
@@ -173,7 +173,7 @@ class JobShutdownContractTests {
 	}
 
 	@Test
-	void whenAListenerAndAJobBothBlockStandaloneShutdownShouldWaitOnlyOnce() {
+	void whenAListenerAndAJobBothBlockShutdownInStandaloneModeShouldWaitForOnlyOneTimeout() {
 		ConfigurableApplicationContext context = Alone.STANDALONE.start(SlowListener.class, this.stopping::register,
 				TIMEOUT);
 		Awaitility.await().until(() -> this.stopping.running.get() > 0);

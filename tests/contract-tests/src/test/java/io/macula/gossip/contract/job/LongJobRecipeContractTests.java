@@ -30,8 +30,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the settings in {@code shutdown.md} for long jobs. With them, a job that outlasts
- * the starter's own wait finishes before its instance stops.
+ * Tests the settings that {@code shutdown.md} recommends for long jobs. With these
+ * settings, a job finishes before its instance stops, even if it runs longer than the
+ * starter waits for jobs.
  */
 @Tag("slow")
 @Tag("gate")
@@ -39,11 +40,15 @@ class LongJobRecipeContractTests {
 
 	private static final String PHASE_TIMEOUT = "spring.lifecycle.timeout-per-shutdown-phase";
 
-	/** Longer than the 21 s that the starter waits. */
+	/**
+	 * How long a job keeps running after shutdown begins. This exceeds the 21 s that the
+	 * starter itself waits for a job.
+	 */
 	private static final Duration REMAINING_WORK = Duration.ofSeconds(25);
 
 	/**
-	 * Spring Boot before 3.5.5 interrupts jobs on virtual threads despite the settings.
+	 * Whether this Spring Boot version interrupts jobs on virtual threads despite the
+	 * documented settings, as versions before 3.5.5 do.
 	 */
 	private static final boolean INTERRUPTS_VIRTUAL_THREADS = SpringBootVersion.getVersion().matches("3\\.5\\.[0-4]");
 
@@ -82,7 +87,8 @@ class LongJobRecipeContractTests {
 		List<String> properties = new ArrayList<>(recipe);
 		properties.add(scheduler.property);
 		if (recipe.stream().noneMatch((line) -> line.startsWith(PHASE_TIMEOUT))) {
-			// Stands in for the default of 30 s, which a real long job outlasts
+			// A real long job outlasts the default phase timeout of 30 s. Shorten the
+			// timeout so that the test job outlasts it too.
 			properties.add(PHASE_TIMEOUT + "=2s");
 		}
 		Cluster cluster = Cluster.onLoopback();
@@ -110,7 +116,7 @@ class LongJobRecipeContractTests {
 		}
 
 		void check() {
-			assertThat(this.work.outcome).as("outcome of %s", this.name)
+			assertThat(this.work.outcome).as("how the job ended during shutdown in scenario '%s'", this.name)
 				.succeedsWithin(Duration.ofMinutes(1))
 				.isEqualTo(this.covered ? "finished" : "interrupted");
 		}

@@ -42,7 +42,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests a follower that loses its link to the leader. A leader-only call from a
  * membership listener runs if the leader has crashed, and is skipped if only the link was
- * reset. Reactive and event-loop callers do not wait to find out which.
+ * reset. Reactive and event-loop callers cannot block until the cause is known, so their
+ * calls are skipped.
  */
 @Tag("slow")
 @Requires(Lan.Possible.class)
@@ -60,7 +61,7 @@ class LostLeaderContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "annotation", "interface" })
-	void whenTheLeaderCrashesBehindAFirewallTheSuccessorShouldRunTheListenersLeaderOnlyCall(String listener)
+	void whenLeaderCrashesBehindAFirewallNextLeaderShouldRunLeaderOnlyCallsFromNodeDownListeners(String listener)
 			throws Exception {
 		ApplicationProcess leader = start(1, listener);
 		ApplicationProcess follower = start(2, listener);
@@ -74,7 +75,8 @@ class LostLeaderContractTests {
 		this.lan.run("firewall", 1, 45892, 22);
 		leader.kill();
 		follower.awaitLine("> returned"::equals);
-		// The reactive and event-loop calls did not wait, so they were skipped
+		// The reactive and event-loop calls cannot wait until the crash is confirmed.
+		// They are skipped, so only the two blocking calls are expected.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.untilAsserted(() -> assertThat(follower.printed("released")).as(follower::log)
@@ -92,7 +94,7 @@ class LostLeaderContractTests {
 	}
 
 	private static void awaitPortOfLeader(ApplicationProcess follower) {
-		Awaitility.await("the follower knows the leader's link port")
+		Awaitility.await("the follower knows the TCP port on which the leader accepts links")
 			.until(() -> follower.ask("knows-port").equals("true"));
 	}
 
@@ -116,7 +118,8 @@ class LostLeaderContractTests {
 
 		/**
 		 * Return whether this follower is linked with the leader and knows its link port.
-		 * Without the port, a refusal check completes at once.
+		 * If the port is unknown, {@code awaitRefusal} returns a completed future. A
+		 * successful {@code cancel} therefore means that the port is known.
 		 */
 		private static boolean knowsPortOfLeader(ApplicationContext context) {
 			GossipClusterService cluster = context.getBean(GossipClusterService.class);

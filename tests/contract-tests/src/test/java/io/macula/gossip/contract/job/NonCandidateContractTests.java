@@ -42,7 +42,7 @@ class NonCandidateContractTests {
 	}
 
 	@Test
-	void whenACallIsSkippedShouldLogTheLeadersName(CapturedOutput output) {
+	void whenALeaderOnlyCallIsSkippedShouldLogTheLeadersName(CapturedOutput output) {
 		ApplicationContext worker = startWorker();
 		ApplicationContext web = startWeb("logging.level." + Leadership.class.getName() + "=debug");
 		awaitLeader(web, worker);
@@ -51,7 +51,7 @@ class NonCandidateContractTests {
 	}
 
 	@Test
-	void whenTheLeaderIsKnownShouldNotPollOtherNodesButStillFindTheSuccessor() {
+	void nonCandidateShouldLearnOfANewLeaderWithoutContinuousPolling() {
 		ApplicationContext first = startWorker();
 		ApplicationContext second = startWorker();
 		ApplicationContext web = startWeb("spring.application.name=orders");

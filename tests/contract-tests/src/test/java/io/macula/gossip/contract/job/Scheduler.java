@@ -17,7 +17,8 @@ enum Scheduler {
 	POOL("spring.task.scheduling.pool.size=4"),
 
 	/**
-	 * Before Java 21, the same scheduler starts a platform thread for each run.
+	 * Spring's scheduler for virtual threads. Before Java 21, the tests use that
+	 * scheduler with a new platform thread for each job execution.
 	 */
 	VIRTUAL_THREADS("spring.threads.virtual.enabled=true"),
 

@@ -79,7 +79,7 @@ class SlowStopContractTests {
 
 	@ParameterizedTest
 	@MethodSource("workers")
-	void whenAWorkerOutlastsTheShutdownWaitShouldLogItsNameAndThenWarn(Class<?> application, boolean standalone,
+	void whenShutdownGivesUpWaitingForAJobShouldNameTheJobInAWarning(Class<?> application, boolean standalone,
 			CapturedOutput output) {
 		start(application, standalone, TIMEOUT).close();
 		assertThat(output).containsOnlyOnce(WAITING).containsPattern("INFO.*" + WAITING + ".*\\.run\\(");
@@ -91,7 +91,7 @@ class SlowStopContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { OnTheScheduler.class, OnAnExecutorThatWaits.class })
-	void whenSpringWaitsLongerForAJobShouldLogTheWaitWithoutAWarning(Class<?> application, CapturedOutput output) {
+	void whenAwaitTerminationLetsAJobFinishShouldLogTheShutdownDelayWithoutAWarning(Class<?> application, CapturedOutput output) {
 		ConfigurableApplicationContext context = start(application, false, TIMEOUT,
 				"spring.task.scheduling.shutdown.await-termination=true",
 				"spring.task.scheduling.shutdown.await-termination-period=30s");
@@ -102,7 +102,7 @@ class SlowStopContractTests {
 	}
 
 	@Test
-	void whenTheContextIsStoppedButNotClosedShouldStillLogTheWait(CapturedOutput output) {
+	void whenTheContextIsStoppedButNotClosedShouldStillLogThatItWaitsForAJob(CapturedOutput output) {
 		CompletableFuture<Void> stopped = CompletableFuture.runAsync(start(OnItsOwnExecutor.class, false)::stop);
 		Awaitility.await().until(() -> stopped.isDone() || output.getAll().contains(WAITING));
 		this.work.queue.add("end");
@@ -121,7 +121,7 @@ class SlowStopContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "ONE_THREAD, false", "ONE_THREAD, true", "VIRTUAL_THREADS, false", "VIRTUAL_THREADS, true" })
-	void workerFromTheManualShouldNeitherBlockOtherJobsNorDelayShutdown(Scheduler scheduler, boolean standalone,
+	void workerLoopShownInTheManualShouldNeitherBlockOtherJobsNorDelayShutdown(Scheduler scheduler, boolean standalone,
 			CapturedOutput output) throws IOException {
 		assertThat(Files.readString(Project.ROOT.resolve("docs/shutdown.md")))
 			.contains("for (int i = 0; i < 100 && this.leadership.isLeader(); i++) {", "this.queue.poll();");
@@ -134,7 +134,7 @@ class SlowStopContractTests {
 				: this.cluster.startCandidate(BatchWorker.class, beans, scheduler.property)) {
 			Awaitility.await().untilTrue(this.work.begun);
 			int before = this.work.otherRuns.get();
-			Awaitility.await("the other job keeps running beside the worker")
+			Awaitility.await("a second scheduled job keeps running while the worker loop is active")
 				.until(() -> this.work.otherRuns.get() > before + 2);
 		}
 		assertThat(output).doesNotContain(WAITING);
@@ -142,7 +142,7 @@ class SlowStopContractTests {
 	}
 
 	@Test
-	void whenAJobReturnsJustAfterTheShutdownWaitShouldNotReportItAsIncomplete(CapturedOutput output) {
+	void whenAJobEndsJustAfterTheShutdownTimeoutShouldWarnOnlyThatItWasStillRunning(CapturedOutput output) {
 		start(ReturnsWhenTheWaitEnds.class, false, TIMEOUT).close();
 		assertThat(Warnings.in(output)).singleElement().asString().contains("was still running when the wait ended");
 	}
@@ -226,7 +226,10 @@ class SlowStopContractTests {
 	@EnableAsync
 	static class OnAnExecutorThatWaits extends Application {
 
-		/** Waits for its tasks, as with virtual threads and {@code await-termination}. */
+		/**
+		 * Create an executor that waits for its tasks at shutdown, as Spring Boot's
+		 * executor does with virtual threads and {@code await-termination}.
+		 */
 		@Bean
 		static SimpleAsyncTaskExecutor taskExecutor() {
 			SimpleAsyncTaskExecutor executor = new SimpleAsyncTaskExecutor();

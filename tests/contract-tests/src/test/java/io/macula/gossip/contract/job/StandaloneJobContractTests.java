@@ -56,7 +56,7 @@ class StandaloneJobContractTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "macula.gossip.leader.minimum-nodes=3", "macula.gossip.connection-mode=heartbeat",
 			"macula.gossip.auto-startup=false", "spring.main.lazy-initialization=true" })
-	void leadershipShouldLastFromStartToStopAndReturnAfterAYield(String property) {
+	void standaloneInstanceShouldLeadFromStartToStopAndRegainLeadershipAfterYielding(String property) {
 		List<String> events;
 		try (ConfigurableApplicationContext context = Alone.STANDALONE.start(Application.class, Scheduler.ONE_THREAD,
 				property)) {
@@ -71,7 +71,7 @@ class StandaloneJobContractTests {
 	}
 
 	@Test
-	void whenTheFirstCallIsInADestroyMethodShouldRunIt() {
+	void leaderOnlyMethodShouldRunEvenIfItIsFirstCalledFromADestroyMethod() {
 		List<String> calls;
 		try (ConfigurableApplicationContext context = Alone.STANDALONE.start(LateCaller.class, Scheduler.ONE_THREAD)) {
 			calls = context.getBean(LateCaller.class).calls;
