@@ -37,7 +37,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class SettingsContractTests {
 
-	/** Longer than a node takes to report a problem of its own. */
+	/**
+	 * How long to watch a lone node for warnings. This is longer than a node takes to
+	 * report a local problem.
+	 */
 	private static final Duration ALONE = Duration.ofSeconds(7);
 
 	private final Map<Row, RowCluster> clusters = new LinkedHashMap<>();
@@ -48,14 +51,14 @@ class SettingsContractTests {
 	}
 
 	@Test
-	void everyPropertyShouldBeListedInTheSettingsTable() throws IOException {
+	void everyPropertyShouldHaveATestCaseInTheSettingsFile() throws IOException {
 		String[] covered = Row.all().stream().map((row) -> "macula.gossip." + row.property()).toArray(String[]::new);
 		assertThat(SettingNames.all()).hasSizeGreaterThan(40)
 			.allMatch((name) -> PatternMatchUtils.simpleMatch(covered, name));
 	}
 
 	@Test
-	void manualShouldListEachSettingThatNodesMustShare() throws IOException {
+	void manualShouldListEachSettingThatMustBeEqualOnAllNodes() throws IOException {
 		String sentence = Files.readAllLines(Project.ROOT.resolve("docs/properties.md"))
 			.stream()
 			.filter((line) -> line.startsWith("All nodes must agree on"))
@@ -66,13 +69,13 @@ class SettingsContractTests {
 	}
 
 	/**
-	 * The first nodes of all rows start together, so the test waits for warnings only
-	 * once.
+	 * Each line of {@code settings.txt} gets its own cluster. The first nodes of all
+	 * clusters start together, so the test waits for warnings only once.
 	 */
 	@TestFactory
 	@Tag("slow")
 	@Timeout(600)
-	Stream<DynamicTest> nodesShouldWorkWithEachSetting(@TempDir Path directory, CapturedOutput output)
+	Stream<DynamicTest> nodesShouldFormAHealthyClusterWithEachSetting(@TempDir Path directory, CapturedOutput output)
 			throws Exception {
 		Path keyStore = TestCertificates.create(directory).store();
 		Row.all()
@@ -99,24 +102,24 @@ class SettingsContractTests {
 
 	private void check(Row row) {
 		try (RowCluster cluster = this.clusters.get(row)) {
-			assertThat(cluster.health().get(0)).as("health of a lone node with %s", row)
+			assertThat(cluster.health().get(0)).as("health status of a single node with the settings %s", row)
 				.startsWith(row.has("health.minimum-nodes=1") ? "DOWN" : "UP");
 			cluster.startWithSetting();
-			awaitLinked(cluster, row + ": nodes link when both have the setting", row.mayLead() ? 1 : 0);
+			awaitLinked(cluster, row + ": two nodes link when both nodes have the setting", row.mayLead() ? 1 : 0);
 			if (row.kind().equals("any")) {
 				cluster.stopOldest();
 				cluster.start();
-				awaitLinked(cluster, row + ": nodes link when only the older one has the setting", 1);
+				awaitLinked(cluster, row + ": two nodes link when only the node that started first has the setting", 1);
 				cluster.stopOldest();
 				cluster.startWithSetting();
-				awaitLinked(cluster, row + ": nodes link when only the newer one has the setting", 1);
+				awaitLinked(cluster, row + ": two nodes link when only the node that started last has the setting", 1);
 			}
 		}
 	}
 
 	private static void awaitLinked(RowCluster cluster, String description, int leaders) {
 		Awaitility.await(description).untilAsserted(() -> {
-			assertThat(cluster.links()).as("links per node; known nodes: %s", cluster).containsExactly(1, 1);
+			assertThat(cluster.links()).as("each of the two nodes has exactly one link (known nodes: %s)", cluster).containsExactly(1, 1);
 			assertThat(cluster.health()).allMatch((health) -> health.startsWith("UP"));
 			assertThat(cluster.leaderships()).filteredOn(Leadership::isLeader).hasSize(leaders);
 			assertThat(cluster.leaderships().stream().map(Leadership::getLeader).distinct()).hasSizeLessThan(2);

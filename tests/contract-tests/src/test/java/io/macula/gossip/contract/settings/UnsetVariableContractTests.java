@@ -44,8 +44,8 @@ import static org.assertj.core.api.Assertions.assertThatException;
 /**
  * Tests properties that refer to an unset variable in an application's own tests. Such a
  * property logs a warning and keeps its default. Secrets, cookies, cache names and
- * metadata keep the literal text instead. A test that starts its node on the real network
- * fails.
+ * metadata keep the literal text instead. If the test starts its node on the real
+ * network, an unset variable makes start-up fail.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class UnsetVariableContractTests {
@@ -65,14 +65,15 @@ class UnsetVariableContractTests {
 	void propertyWithAnUnsetVariableShouldWarnAndKeepItsDefault(Class<?> test, CapturedOutput output) throws Exception {
 		List<String> names = SettingNames.all()
 			.stream()
-			// In the application's own files, auto-startup is overridden anyway
+			// Skip the properties that keep the literal text. Also skip auto-startup,
+			// because tests override the application's value.
 			.filter((name) -> !KEYS.contains(name) && !name.matches(".*(cache.names|metadata|auto-startup)"))
 			.toList();
 		load(test, names.stream().map((name) -> name + "=" + UNSET), (context) -> {
 			assertThat(context.getBean(GossipProperties.class)).usingRecursiveComparison()
 				.ignoringFields("secret", "autoStartup", "distribution.threads")
 				.isEqualTo(new GossipProperties());
-			assertThat(Cluster.service(context).isRunning()).as("the node is running").isEqualTo(test != Plain.class);
+			assertThat(Cluster.service(context).isRunning()).as("the node runs only if the test class enables gossip").isEqualTo(test != Plain.class);
 		});
 		assertThat(names).allSatisfy((name) -> assertThat(Warnings.in(output)).as("warnings about %s", name)
 			.filteredOn((line) -> line.contains("'" + name + "'"))
@@ -82,7 +83,7 @@ class UnsetVariableContractTests {
 	}
 
 	@Test
-	void listShouldDropOnlyTheEntryWithAnUnsetVariable() throws Exception {
+	void listPropertyShouldDropOnlyTheEntryThatRefersToAnUnsetVariable() throws Exception {
 		load(Plain.class, Stream.of("macula.gossip.peers[0]=" + UNSET, "macula.gossip.peers[1]=127.0.0.1"),
 				(context) -> assertThat(context.getBean(GossipProperties.class).getPeers())
 					.containsExactly("127.0.0.1"));
@@ -90,7 +91,7 @@ class UnsetVariableContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Plain.class, InMemory.class, OnLoopback.class })
-	void unsetVariableInKeysCacheNamesAndMetadataShouldStayAsLiteralText(Class<?> test) throws Exception {
+	void unsetVariableInSecretsCookiesCacheNamesAndMetadataShouldStayAsLiteralText(Class<?> test) throws Exception {
 		load(test, Stream.concat(KEYS.stream(), Stream.of(CACHE_NAMES, "macula.gossip.metadata.zone"))
 			.map((name) -> name + "=" + UNSET), (context) -> {
 				assertThat(context.getBean(GossipProperties.class))
@@ -112,7 +113,7 @@ class UnsetVariableContractTests {
 	}
 
 	@Test
-	void whenATestStartsItsNodeManuallyAnUnsetVariableShouldFailTheStart() throws Exception {
+	void whenATestStartsItsNodeManuallyWithAnUnsetVariableStartShouldThrow() throws Exception {
 		load(Plain.class,
 				Stream.of("macula.gossip.environment=" + UNSET, "macula.gossip.interfaces=127.0.0.1",
 						"macula.gossip.ttl=0"),
@@ -121,14 +122,14 @@ class UnsetVariableContractTests {
 	}
 
 	@Test
-	void whenAPlaceholderConfigurerSuppliesTheVariableShouldUseItOrFailAtStartUp() throws Exception {
+	void variableFromAPlaceholderConfigurerShouldNeverBeSilentlyIgnored() throws Exception {
 		load(WithALateVariable.class,
 				Stream.of("macula.gossip.discovery.health-group=${GROUP}",
 						"management.endpoint.health.group.serving.include=ping"),
 				(context) -> assertThat(context.getBean("gossipHealthGroupMonitor")).isInstanceOf(Lifecycle.class));
 		assertThatException()
 			.isThrownBy(() -> load(WithALateVariable.class, Stream.of("macula.gossip.leader.enabled=${LEADER}"),
-					(context) -> assertThat(context).as("the context must not start while ignoring leader.enabled")
+					(context) -> assertThat(context).as("start-up fails if only a placeholder configurer can resolve leader.enabled")
 						.isNull()))
 			.withStackTraceContaining("leader.enabled");
 	}
