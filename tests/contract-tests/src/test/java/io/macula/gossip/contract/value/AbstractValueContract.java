@@ -95,7 +95,7 @@ abstract class AbstractValueContract {
 
 	@ParameterizedTest(name = "{0}")
 	@CsvFileSource(resources = "/values.csv")
-	void sendingAValueShouldGiveTheResultListedInTheTable(String name, String result, String jackson2,
+	void sendingAValueShouldGiveTheResultListedInValuesCsv(String name, String result, String jackson2,
 			String bareJackson2, String jackson30, CapturedOutput output) throws InterruptedException {
 		String expected = (JACKSON_2 && jackson2 != null) ? jackson2 : result;
 		expected = (JACKSON_2 && this.mapper != null && bareJackson2 != null) ? bareJackson2 : expected;
@@ -104,8 +104,9 @@ abstract class AbstractValueContract {
 		List<String> results = new ArrayList<>();
 		for (Route route : Route.values()) {
 			String actual = send(SAMPLES.get(name), route, output);
-			// The caller may read a response as another type, so the sender warns about a
-			// response only if data would be lost silently
+			// A caller may read a response as a different type, so the sender warns about
+			// a response only if data would be lost silently. These results are therefore
+			// accepted in place of a warning.
 			boolean noWarningNeeded = route == Route.RESPONSE
 					&& Set.of("lost", "equal", "only the receiver warns").contains(actual);
 			results.add((noWarningNeeded && expected.equals("warns")) ? expected : actual);
@@ -117,7 +118,7 @@ abstract class AbstractValueContract {
 	}
 
 	@Test
-	void resultTableShouldListEverySample() throws IOException {
+	void valuesCsvShouldListEverySampleValue() throws IOException {
 		assertThat(new ClassPathResource("values.csv").getContentAsString(StandardCharsets.UTF_8)
 			.lines()
 			.filter((line) -> !line.startsWith("#"))
@@ -132,7 +133,7 @@ abstract class AbstractValueContract {
 
 	@ParameterizedTest
 	@EnumSource(Route.class)
-	void whenRecordComponentsAreAddedOrRemovedShouldReadTheCommonOnes(Route route) throws InterruptedException {
+	void whenSenderAndReceiverRecordsDifferShouldReadTheSharedComponents(Route route) throws InterruptedException {
 		assertThat(send(route, new Before("a", "b"), After.class)).isEqualTo(new After("a", 0));
 	}
 
@@ -144,7 +145,7 @@ abstract class AbstractValueContract {
 
 	@ParameterizedTest
 	@EnumSource(Route.class)
-	void whenNoFieldMatchesShouldRefuseTheValue(Route route) throws InterruptedException {
+	void whenSentAndExpectedTypesShareNoFieldReceiverShouldRejectTheValue(Route route) throws InterruptedException {
 		assertThat(send(route, new Unrelated("a"), After.class)).isNull();
 	}
 

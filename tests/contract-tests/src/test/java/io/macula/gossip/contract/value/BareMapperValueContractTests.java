@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs {@link AbstractValueContract} with an unconfigured mapper bean of the
- * application's own.
+ * Runs {@link AbstractValueContract} in an application that defines its own Jackson
+ * mapper bean with default settings.
  */
 class BareMapperValueContractTests extends AbstractValueContract {
 
