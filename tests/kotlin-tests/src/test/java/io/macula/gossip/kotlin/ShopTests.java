@@ -72,7 +72,7 @@ class ShopTests {
 
 	@ParameterizedTest
 	@CsvSource({ "suspend,true", "suspend,false", "mono,true", "mono,false" })
-	void whenATransactionEndsShouldEvictButPublishOnlyAfterACommit(String style, boolean commit) {
+	void reactiveTransactionShouldAlwaysEvictButPublishItsEventOnlyOnCommit(String style, boolean commit) {
 		assertThat(get(this.there, "/prices/apple")).isEqualTo("0");
 		CompletableFuture<HttpResponse<String>> change = request(this.here, "POST", "/" + style + "/apple/7");
 		Awaitility.await().until(() -> controller(this.here).getWritten().get() == 1);
@@ -98,7 +98,7 @@ class ShopTests {
 	}
 
 	@Test
-	void whenThereIsNoTransactionShouldEvictAndPublishAtOnce() {
+	void whenThereIsNoTransactionShouldSendEvictionAndEventImmediately() {
 		assertThat(get(this.there, "/prices/apple")).isEqualTo("0");
 		request(this.here, "POST", "/plain/apple/7").join();
 		Awaitility.await()
@@ -148,12 +148,13 @@ class ShopTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true", "false" })
-	void whenAJobIsReactiveShouldCountAsRunningUntilItCompletes(boolean suspendEndsLast) {
+	void nextLeaderShouldNotStartAReactiveJobUntilItCompletesOnThePreviousLeader(boolean suspendEndsLast) {
 		Jobs jobs = jobs(this.here);
 		Awaitility.await().until(() -> jobs.getTicks().get() > 2);
 		(suspendEndsLast ? jobs.getMonoMayEnd() : jobs.getSuspendMayEnd()).complete(true);
 		this.here.getBean(Leadership.class).yield();
-		// Shorter than the 20 s after which a handover stops waiting for a job
+		// Wait less than 20 s. After that time, the next leader would start the
+		// unfinished job anyway.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.during(Duration.ofSeconds(1))
@@ -170,7 +171,7 @@ class ShopTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true", "false" })
-	void whenStoppedShouldLetAReactiveJobFinish(boolean suspends, CapturedOutput output) {
+	void shutdownShouldWaitForARunningReactiveJob(boolean suspends, CapturedOutput output) {
 		Jobs jobs = jobs(this.here);
 		(suspends ? jobs.getMonoMayEnd() : jobs.getSuspendMayEnd()).complete(true);
 		CompletableFuture<Boolean> mayEnd = suspends ? jobs.getSuspendMayEnd() : jobs.getMonoMayEnd();
