@@ -75,7 +75,7 @@ class GrpcTests {
 	}
 
 	@Test
-	void whenServersAreReplacedUnderLoadShouldFailNoCall() {
+	void whenServersAreReplacedUnderLoadEveryCallShouldSucceed() {
 		List<ConfigurableApplicationContext> old = List.of(server("old-0"), server("old-1"));
 		Client client = this.instances.start("caller", Client.class, NO_WEB).getBean(Client.class);
 		awaitLabels(client, "old-0", "old-1");
@@ -96,12 +96,12 @@ class GrpcTests {
 		finally {
 			done.set(true);
 		}
-		assertThat(load.join()).as("the load lasts until the last restart").hasSizeBetween(100, 99_999);
+		assertThat(load.join()).as("the client keeps calling until the last server has been replaced").hasSizeBetween(100, 99_999);
 		assertThat(Set.copyOf(load.join())).containsOnly("old-0", "old-1", "new-0", "new-1");
 	}
 
 	@Test
-	void whenNoInstanceIsInRotationShouldFailWithTheServiceNameAndRecover() {
+	void callsShouldFailWithTheServiceNameUntilAnInstanceIsReady() {
 		Client client = this.instances.start("caller", Client.class, NO_WEB).getBean(Client.class);
 		assertThat(client.call()).contains("UNAVAILABLE", "orders");
 		Rotation rotation = server("a").getBean(Rotation.class);
@@ -115,13 +115,13 @@ class GrpcTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void whenTheOnlyServerIsDownWarningsShouldFollowTheChannelsBackOff(CapturedOutput output) {
+	void whenTheOnlyServerIsUnavailableChannelBackOffShouldSpaceOutTheWarnings(CapturedOutput output) {
 		ConfigurableApplicationContext server = server("a");
 		ConfigurableApplicationContext caller = this.instances.start("caller", Client.class, NO_WEB);
 		Awaitility.await().until(() -> !caller.getBean(GossipClusterService.class).isJoining());
 		awaitLabels(caller.getBean(Client.class), "a");
-		// Pause the server instead of closing it, which would remove gRPC's logging
-		// bridge
+		// Pause the server instead of closing it. Closing its context would remove the
+		// logging bridge that this test needs to capture gRPC's warnings.
 		server.getBean(Rotation.class).set(Rotation.Reason.PAUSED, true);
 		List<OffsetDateTime> warnings = Awaitility.await()
 			.atMost(Duration.ofMinutes(1))
@@ -148,7 +148,7 @@ class GrpcTests {
 	}
 
 	@Test
-	void whenContextsShareAJvmOrRestartEachShouldUseItsOwnCluster() {
+	void eachContextInAJvmShouldResolveTargetsInItsOwnClusterEvenAfterARestart() {
 		server("here");
 		try (LoopbackApplications others = new LoopbackApplications()) {
 			others.start("orders", Server.class, NO_WEB, "label=there");
@@ -186,7 +186,7 @@ class GrpcTests {
 	}
 
 	@Test
-	void whenTheCallerIsTheOnlyInstanceShouldCallItOnlyWhileInRotation() {
+	void soleInstanceShouldReceiveItsOwnCallsOnlyWhileItIsReady() {
 		ConfigurableApplicationContext server = server("self");
 		Client client = new Client(server.getBean(GrpcChannelFactory.class));
 		awaitLabels(client, "self");
@@ -200,7 +200,7 @@ class GrpcTests {
 	}
 
 	@Test
-	void whenAHostResolvesLateShouldRepeatTheLookUp() throws IOException {
+	void whenAServersHostNameDoesNotResolveYetShouldRetryTheLookUp() throws IOException {
 		Path hosts = Path.of(System.getProperty("jdk.net.hosts.file"));
 		String known = Files.readString(hosts);
 		server("early");
@@ -218,7 +218,7 @@ class GrpcTests {
 	}
 
 	@Test
-	void whenTheTargetHasTwoSlashesShouldFailAndSuggestThree() {
+	void whenTheTargetUriHasTwoSlashesShouldFailAndSuggestThreeSlashes() {
 		GrpcChannelFactory channels = this.instances.start("caller", Client.class, NO_WEB)
 			.getBean(GrpcChannelFactory.class);
 		assertThatIllegalArgumentException().isThrownBy(() -> channels.createChannel("gossip://orders"))
@@ -237,8 +237,8 @@ class GrpcTests {
 	}
 
 	private static void awaitLabels(Client client, String... labels) {
-		// The timeout keeps gRPC's later retries of the name resolution from hiding a
-		// missed update. Each poll makes 20 calls.
+		// Keep the timeout short. Otherwise gRPC would resolve the name again by itself,
+		// and hide that the resolver missed an update.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.pollInterval(Duration.ofMillis(100))
