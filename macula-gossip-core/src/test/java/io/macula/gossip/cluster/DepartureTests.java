@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the down event and the explanation of a node that has stopped or crashed.
+ * Tests for how a node that has stopped or crashed is reported, both in the down event
+ * and by {@code explain()}.
  */
 @Timeout(60)
 class DepartureTests {
@@ -44,7 +45,7 @@ class DepartureTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void whenNodeWasStoppedShouldExplainNormalStopEvenAfterItIsForgotten(ConnectionMode mode) {
+	void whenStoppedNodeIsRemovedFromTheMemberListShouldStillExplainThatItStoppedNormally(ConnectionMode mode) {
 		GossipClusterService a = this.cluster.linkedNode("a@127.0.0.1", (builder) -> builder.connectionMode(mode));
 		GossipClusterService b = this.cluster.linkedNode(B.value(), (builder) -> builder.connectionMode(mode));
 		this.cluster.startAndAwaitFullMesh();
@@ -58,7 +59,8 @@ class DepartureTests {
 	}
 
 	/**
-	 * To run more rounds, set {@code -Dgossip.test.rounds=50}.
+	 * Each round stops one process with SIGTERM and kills a second process with SIGKILL.
+	 * To run more than two rounds, set for example {@code -Dgossip.test.rounds=50}.
 	 */
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
@@ -81,7 +83,7 @@ class DepartureTests {
 					"epmd=" + this.cluster.epmdPort(), "ttl=0", "interfaces=127.0.0.1", "shutdown-hook=")) {
 				Awaitility.await().pollInterval(Duration.ofMillis(5)).until(() -> !a.getConnected().isEmpty());
 				b.signal(graceful ? "TERM" : "KILL");
-				assertThat(events.take()).as("down event of departure number %d", i)
+				assertThat(events.take()).as("down event after the peer process was terminated in iteration %d", i)
 					.returns(NodeDownReason.LINK_CLOSED, NodeDownEvent::getReason)
 					.returns(graceful, NodeDownEvent::isGraceful);
 			}

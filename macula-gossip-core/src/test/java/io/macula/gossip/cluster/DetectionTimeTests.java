@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a node is reported within a second when its process joins, stops, is killed
- * or restarts under the same name. Detecting these changes needs no timeout. The nodes
- * use the default interval.
+ * Tests that the other nodes notice within a second when a node's process joins, stops,
+ * is killed or restarts under the same name. The nodes use the default announcement
+ * interval, because detecting these changes does not depend on a timeout.
  */
 @Tag("alone")
 @Timeout(90)
@@ -39,8 +39,9 @@ class DetectionTimeTests {
 	}
 
 	@Test
-	void whenNodeJoinsStopsOrIsKilledShouldReportItWithinASecondAndFreeItsName() throws Exception {
-		// The first node to start serves EPMD
+	void whenNodeJoinsStopsOrIsKilledOtherNodesShouldReportTheChangeWithinASecond() throws Exception {
+		// Wait for this node before starting the rest, so that it is the node that runs
+		// the embedded EPMD (Erlang's port mapper)
 		JvmPeer first = this.hosts.startOnLoopback("first");
 		Awaitility.await().atMost(Duration.ofSeconds(20)).until(first::isReady);
 		JvmPeer second = this.hosts.startOnLoopback("second");
@@ -78,8 +79,9 @@ class DetectionTimeTests {
 		JvmPeer restarted = this.hosts.startOnLoopback(name);
 		assertSeen(this.hosts.links(), killed, restarted, "up", "down LINK_CLOSED");
 		assertJoined(restarted, "up", "down LINK_CLOSED", "up");
-		// Heartbeat mode cannot detect a quick restart. The other nodes do not treat the
-		// node as new, so it has to wait for their next regular announcement.
+		// In heartbeat mode, the other nodes do not notice a quick restart and so do not
+		// reply to the restarted node. Allow enough time for their next regular
+		// announcements to reach it.
 		this.hosts.heartbeat()
 			.assertSeen(killed, HostCluster.UP_WITHIN.plus(JVM_START_TIME), List.of(restarted),
 					this.hosts.heartbeat().names(others(restarted)), "up");

@@ -27,8 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for two live nodes with the same name on one host. The first one stays. The
- * second one is refused, with an explanation, until the name is free.
+ * Tests for two running nodes with the same name on one host. The first node stays in the
+ * cluster. The second node reports the conflict and cannot join until the first node
+ * stops.
  */
 @Timeout(60)
 class DuplicateNameTests {
@@ -76,12 +77,13 @@ class DuplicateNameTests {
 	}
 
 	/**
-	 * Both nodes announce the same name from the same host.
+	 * The two nodes announce the same name from the same host, so their announcements do
+	 * not show a new node which of them to link to.
 	 */
 	@ParameterizedTest
 	@NullSource
 	@ValueSource(strings = "cookie")
-	void whenNameIsDuplicatedShouldLinkNewNodesWithTheFirstOwner(@Nullable String cookie) throws Exception {
+	void whenTwoNodesShareANameNewNodesShouldLinkToTheNodeThatStartedFirst(@Nullable String cookie) throws Exception {
 		GossipClusterService first = nodeWithLongInterval(NAME.value(), cookie);
 		GossipClusterService second = nodeWithLongInterval(NAME.value(), cookie);
 		first.start();
@@ -104,8 +106,9 @@ class DuplicateNameTests {
 	}
 
 	/**
-	 * Create a node with a long interval. A short pause of the machine then does not make
-	 * it forget that another node has its name.
+	 * Create a node with a long announcement interval. A node forgets a name conflict
+	 * after three intervals without a conflicting announcement. With a short interval, a
+	 * brief pause of the test machine could cause that.
 	 */
 	private GossipClusterService nodeWithLongInterval(String name, @Nullable String cookie) {
 		return node(name, cookie, (builder) -> builder.interval(Duration.ofSeconds(1)));

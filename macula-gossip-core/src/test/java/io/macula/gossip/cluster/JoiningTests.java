@@ -32,7 +32,7 @@ class JoiningTests {
 	}
 
 	@Test
-	void whenStartHasNotReturnedShouldBeJoiningWithoutMakingCallersWait() {
+	void whenStartIsInProgressShouldReportJoiningButNotYetFindingNodes() {
 		InstantSource clock = this::recordStateDuringStart;
 		this.node = this.cluster.linkedNode("a@127.0.0.1", (builder) -> builder.clock(clock.withZone(ZoneOffset.UTC)));
 		for (int start = 0; start < 2; start++) {
@@ -48,9 +48,10 @@ class JoiningTests {
 	}
 
 	/**
-	 * Record the joining state from inside {@code start()}, which reads the clock before
-	 * the node can find other nodes. A caller that blocked here until other nodes were
-	 * found would deadlock.
+	 * Record the joining state from inside {@code start()}. This method serves as the
+	 * node's clock, which {@code start()} reads before discovery begins. At that point
+	 * {@code isFindingNodes()} must be false, because a caller that waited for discovery
+	 * here would deadlock.
 	 */
 	private Instant recordStateDuringStart() {
 		if (this.statesDuringStart.isEmpty() && this.node != null && this.node.isRunning()) {

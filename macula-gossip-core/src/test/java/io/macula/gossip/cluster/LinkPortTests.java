@@ -67,7 +67,7 @@ class LinkPortTests {
 	}
 
 	@Test
-	void whenPortIsInUseShouldFailAndReleaseResources() throws Exception {
+	void whenLinkPortIsInUseShouldFailToStartUntilThePortIsFree() throws Exception {
 		try (ServerSocket taken = new ServerSocket(Loopback.freePort())) {
 			GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1",
 					(builder) -> builder.links((links) -> links.setPort(taken.getLocalPort())));

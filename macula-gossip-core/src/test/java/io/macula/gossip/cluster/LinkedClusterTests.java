@@ -39,7 +39,7 @@ class LinkedClusterTests {
 	}
 
 	@Test
-	void whenNodeLinksShouldPublishOneUpEventPerLink() {
+	void upEventShouldBePublishedOnceEachTimeANodeConnects() {
 		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1");
 		this.a.start();
 		b.start();

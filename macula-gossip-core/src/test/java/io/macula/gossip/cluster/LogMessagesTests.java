@@ -27,7 +27,7 @@ class LogMessagesTests {
 	}
 
 	@Test
-	void whenNodeStartsAndStopsShouldLogNoErlangJargonAndNoOtherNodeAsDown(CapturedOutput output) {
+	void startAndStopLogsShouldContainNoErlangJargonOrFalseNodeDownMessages(CapturedOutput output) {
 		GossipClusterService first = node("a", "hush");
 		GossipClusterService second = node("b", "hush");
 		this.cluster.startAndAwaitFullMesh();

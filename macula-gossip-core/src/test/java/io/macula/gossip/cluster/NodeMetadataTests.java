@@ -91,7 +91,7 @@ class NodeMetadataTests {
 	}
 
 	@Test
-	void whenMetadataSupplierBlocksShouldDelayOnlyTheMetadata() {
+	void whenMetadataSupplierBlocksShouldNotDelayUpAndDownEvents() {
 		CountDownLatch supplierReleased = new CountDownLatch(1);
 		GossipClusterService a = node("a@127.0.0.1", "billing", () -> Map.of("zone", "a"), this.seenByA);
 		GossipClusterService b = node("b@127.0.0.1", "orders", emptyOnFirstCall(() -> {
@@ -135,7 +135,7 @@ class NodeMetadataTests {
 	}
 
 	@Test
-	void whenMetadataIsUnreadableShouldReportUpAndPublishLaterMetadata() throws Exception {
+	void whenNodeSendsUnreadableMetadataShouldStillReportTheNodeUpAndAcceptLaterMetadata() throws Exception {
 		GossipClusterService a = node("a@127.0.0.1", null, Map::of, this.seenByA);
 		a.start();
 		try (DistributionNode b = this.cluster.distributionNode(B)) {

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for nodes that cannot receive each other's multicasts, because each has its own
- * port.
+ * Tests for discovery through configured unicast peers. The nodes use different UDP
+ * ports, so they cannot find each other by multicast.
  */
 @Timeout(60)
 class PeerClusterTests {
@@ -42,7 +42,7 @@ class PeerClusterTests {
 	}
 
 	@Test
-	void whenNodeWithoutPeersReceivesUnicastShouldAnswer() {
+	void whenNodeWithoutConfiguredPeersReceivesAUnicastAnnouncementShouldReplyToTheSender() {
 		GossipClusterService withPeers = nodeWithPeer("told@127.0.0.1", ConnectionMode.HEARTBEAT);
 		GossipClusterService other = this.cluster.node("other@127.0.0.1", (builder) -> builder.listener(this.recorder));
 		other.start();
@@ -62,7 +62,7 @@ class PeerClusterTests {
 	}
 
 	@Test
-	void whenNodesShareAHostAndPortShouldDeliverUnicastToOnlyOne() {
+	void whenTwoNodesShareAHostAndPortOnlyOneNodeShouldReceiveUnicastAnnouncements() {
 		List<GossipClusterService> multicast = List.of(this.cluster.node("a@127.0.0.1"),
 				this.cluster.node("b@127.0.0.1"));
 		multicast.forEach(GossipClusterService::start);
@@ -94,10 +94,10 @@ class PeerClusterTests {
 	}
 
 	/**
-	 * Shows how an application supplies peers from its own source.
+	 * This test is also an example of a custom {@link GossipPeerSource}.
 	 */
 	@Test
-	void whenPeerSourceReadsAFileShouldPickUpChanges(@TempDir Path directory) throws Exception {
+	void whenPeerSourceReadsAFileShouldFindPeersThatAreAddedToTheFileLater(@TempDir Path directory) throws Exception {
 		record HostsFile(Path file) implements GossipPeerSource {
 
 			@Override
@@ -123,7 +123,7 @@ class PeerClusterTests {
 	}
 
 	@Test
-	void whenConfiguredInterfaceIsMissingShouldRunAndReportItAsAProblem() {
+	void whenConfiguredInterfaceIsMissingShouldStartAndReportAHealthProblem() {
 		GossipClusterService service = this.cluster.node("a@127.0.0.1",
 				(builder) -> builder.nodeName(null).interfaces(List.of("nosuch7")));
 		service.start();

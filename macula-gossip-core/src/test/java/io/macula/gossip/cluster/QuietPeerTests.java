@@ -29,9 +29,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for a linked node that supports Erlang monitors but does not answer probes. If
- * that node has never announced itself, it stays up for as long as it sends ticks
- * (keep-alive frames).
+ * Tests for failure detection of a linked node that does not answer liveness probes. If
+ * that node has never sent a UDP announcement, it is not probed. It then counts as up for
+ * as long as it sends ticks (Erlang's keep-alive frames).
  */
 @Tag("timed")
 @Timeout(60)
@@ -44,8 +44,8 @@ class QuietPeerTests {
 	private static final Duration TICK_TIME = Duration.ofSeconds(4);
 
 	/**
-	 * Time between two ticks. It is long enough for a probed node to be suspected and
-	 * reported as down.
+	 * Time between two keep-alive frames. It is long enough that the node would be
+	 * reported as down between two frames if it were probed.
 	 */
 	private static final Duration BETWEEN_TICKS = TestCluster.INTERVAL.multipliedBy(7);
 
@@ -82,7 +82,7 @@ class QuietPeerTests {
 	}
 
 	@Test
-	void whenPeerNeverAnnouncedShouldNotProbeItAndKeepItUpWhileItTicks() throws Exception {
+	void whenLinkedNodeNeverAnnouncedItselfShouldMonitorItByKeepAlivesInsteadOfProbes() throws Exception {
 		Thread ticking = link();
 		await().until(() -> this.ticks.get() == 5);
 		assertThat(this.recorder.events).containsExactly("NodeDiscoveredEvent " + QUIET, "NodeUpEvent " + QUIET);
@@ -96,7 +96,7 @@ class QuietPeerTests {
 	}
 
 	@Test
-	void whenPeerAnnouncedAndIgnoresProbesShouldReportItDown() throws Exception {
+	void whenLinkedNodeHasAnnouncedItselfButIgnoresProbesShouldReportTheNodeDown() throws Exception {
 		Thread ticking = link();
 		try (DatagramChannel sender = Loopback.openSender()) {
 			Loopback.send(sender, this.cluster.port(), ("MACULA_GOSSIP:" + QUIET).getBytes(StandardCharsets.UTF_8));
@@ -110,7 +110,7 @@ class QuietPeerTests {
 
 	@Test
 	@RequiresBeam
-	void whenErlangNodeHasNoGossipShouldNotProbeItAndKeepItUpUntilItExits() throws Exception {
+	void erlangNodeThatSendsNoAnnouncementsShouldStayUpWithoutBeingProbed() throws Exception {
 		try (BeamNode beam = BeamNode.start(this.cluster.epmdPort(), "-name", QUIET.value(), "-kernel", "net_ticktime",
 				"4")) {
 			assertThat(beam.eval("net_adm:ping('node@127.0.0.1')")).isEqualTo("pong");
@@ -145,7 +145,7 @@ class QuietPeerTests {
 			while (!this.stopTicking.await(BETWEEN_TICKS.toMillis(), TimeUnit.MILLISECONDS));
 		}
 		catch (IOException | InterruptedException ex) {
-			// The link is closed or the test is over
+			// Stop sending keep-alive frames: the link is closed or the test is over
 		}
 	}
 

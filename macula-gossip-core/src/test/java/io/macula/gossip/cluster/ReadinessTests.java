@@ -56,7 +56,7 @@ class ReadinessTests {
 	}
 
 	@Test
-	void whenNodeIsWarmingUpShouldBeUpBeforeItIsReady() {
+	void whenNodeJoinsBeforeItIsReadyShouldBeReportedAsUpButNotReady() {
 		GossipClusterService a = start("a", (builder) -> builder.publishTo(this::record));
 		GossipClusterService b = start("b", (builder) -> builder.ready(false));
 		Awaitility.await().until(() -> this.events.contains("up"));
@@ -69,7 +69,7 @@ class ReadinessTests {
 	}
 
 	@Test
-	void whenNodeJoinsReadyShouldPublishReadinessAfterUp() {
+	void whenJoiningNodeIsAlreadyReadyShouldPublishTheUpEventBeforeTheReadinessEvent() {
 		start("a", (builder) -> builder.listener(new GossipListener() {
 
 			@Override
@@ -88,7 +88,7 @@ class ReadinessTests {
 	}
 
 	@Test
-	void whenDrainReturnsNoNodeShouldSeeItAsReadyEvenIfListenersBlock() {
+	void drainedNodeShouldBeSeenAsNotReadyByAllNodesEvenIfListenersBlock() {
 		GossipClusterService a = start("a", (builder) -> builder.publishTo((event) -> block()));
 		GossipClusterService b = start("b", UnaryOperator.identity());
 		awaitLink(a, b);
@@ -118,7 +118,7 @@ class ReadinessTests {
 	}
 
 	@Test
-	void whenNothingChangesShouldReturnTheSameTrustedNodes() {
+	void whenMembershipIsUnchangedGetTrustedNodesShouldReturnTheSameInstance() {
 		GossipClusterService a = start("a", UnaryOperator.identity());
 		awaitLink(a, start("b", UnaryOperator.identity()));
 		assertThat(a.getTrustedNodes()).isSameAs(a.getTrustedNodes());
@@ -127,7 +127,7 @@ class ReadinessTests {
 	}
 
 	@Test
-	void whenMetadataIsReplacedShouldKeepDefaultsAndReadiness() {
+	void whenMetadataIsReplacedShouldKeepTheDefaultEntriesAndTheReadinessState() {
 		GossipClusterService a = start("a", UnaryOperator.identity());
 		GossipClusterService b = start("b",
 				(builder) -> builder.ready(false)

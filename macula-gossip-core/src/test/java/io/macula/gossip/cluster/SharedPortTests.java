@@ -26,9 +26,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for a node whose UDP port is already bound for unicast by another program.
- * {@code macula_cluster_gossip} causes this on macOS. On Linux, the tests get the same
- * effect by binding a socket to the loopback address.
+ * Tests for a node whose UDP port is already bound for unicast by another program. On
+ * macOS, this happens when the Erlang module {@code macula_cluster_gossip} runs on the
+ * same host. These tests reproduce it on Linux by binding a socket to the loopback
+ * address.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "other systems let a wildcard socket share a port with a specific one")
 @ExtendWith(OutputCaptureExtension.class)
@@ -62,7 +63,7 @@ class SharedPortTests {
 	}
 
 	@Test
-	void whenUnicastPortIsTakenAndPeersNeedItShouldFail() {
+	void whenUnicastPortIsTakenAndPeersAreConfiguredShouldFailToStart() {
 		GossipClusterService a = this.cluster.node("a@127.0.0.1", (builder) -> builder.peers(List.of("127.0.0.1")));
 		assertThatExceptionOfType(GossipConfigurationException.class).isThrownBy(a::start)
 			.withMessageContainingAll("UDP port " + this.cluster.port(), "macula.gossip.peers");

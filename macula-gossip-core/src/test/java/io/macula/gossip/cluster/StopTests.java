@@ -67,7 +67,7 @@ class StopTests {
 	}
 
 	@Test
-	void whenStoppingShouldAnswerRunningCallsAndRejectQueuedOnes() throws Exception {
+	void stopShouldFinishRunningCallsAndRejectQueuedCalls() throws Exception {
 		startLinkedNodes();
 		CountDownLatch begun = new CountDownLatch(1);
 		CountDownLatch handlerReleased = new CountDownLatch(1);
@@ -128,10 +128,12 @@ class StopTests {
 			for (int round = 0; round < 5; round++) {
 				CompletableFuture<byte[]> call = call("server", round, byte[].class);
 				Awaitility.await("the handler receives the call").until(() -> begun.tryAcquire() || call.isDone());
-				// Flood only now: on a busy machine, the call would time out in the queue
+				// Start the background traffic only after the handler has received the
+				// call. On a busy machine, the call would otherwise time out behind that
+				// traffic.
 				sent.set(0);
 				flooding.set(true);
-				Awaitility.await("more than 10 flood messages are sent").until(() -> sent.get() > 10);
+				Awaitility.await("the background thread has sent more than 10 messages").until(() -> sent.get() > 10);
 				Thread stop = new Thread(this.b::stop);
 				stop.start();
 				Awaitility.await("stop() waits for the running handler")
@@ -154,8 +156,8 @@ class StopTests {
 	}
 
 	/**
-	 * The node stops while two connection attempts hang. One remote node accepts the
-	 * connection and never replies. The other has a full accept backlog.
+	 * The node stops while two connection attempts hang. The first remote node accepts
+	 * the connection and never replies. The second remote node has a full accept backlog.
 	 */
 	@Test
 	@Tag("slow")
@@ -185,7 +187,8 @@ class StopTests {
 			assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(MAX_STOP_TIME);
 			assertThat(this.recorder.events).containsExactlyInAnyOrder("NodeDiscoveredEvent silent@127.0.0.1",
 					"NodeDiscoveredEvent full@127.0.0.1");
-			// The connection is reset, whether or not the handshake had begun
+			// stop() resets the outgoing connection, whether or not its handshake has
+			// begun
 			dialled.setSoTimeout((int) MAX_STOP_TIME.toMillis());
 			assertThatExceptionOfType(SocketException.class).isThrownBy(() -> dialled.getInputStream().readAllBytes())
 				.withMessage("Connection reset");
@@ -202,7 +205,7 @@ class StopTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void whenNodeThatServesEpmdStopsOthersShouldLogNoConnectionProblem(CapturedOutput output) throws Exception {
+	void whenNodeThatServesEpmdStopsRemainingNodesShouldLogNoConnectionProblem(CapturedOutput output) throws Exception {
 		try (WireScript script = new WireScript(this.cluster.epmdPort())) {
 			GossipClusterService serving = node("serving");
 			GossipClusterService other = node("other");
