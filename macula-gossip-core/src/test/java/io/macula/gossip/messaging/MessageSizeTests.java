@@ -34,7 +34,7 @@ class MessageSizeTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 64 * 1024, 20 * 1024 * 1024 })
-	void whenMessageExceedsTheLimitShouldRefuseItAndDeliverSmallerOnes(int limit) {
+	void messageShouldBeSentOnlyIfItIsWithinTheSizeLimit(int limit) {
 		try (TestCluster cluster = new TestCluster()) {
 			UnaryOperator<GossipClusterBuilder> limited = (builder) -> builder
 				.links((links) -> links.setMaxMessageSize(DataSize.ofBytes(limit)));

@@ -90,7 +90,7 @@ class MessageTypesTests {
 	}
 
 	@Test
-	void whenNoTypeIsGivenShouldReadARecordAsAMap() {
+	void whenResponseTypeIsObjectShouldDecodeARecordAsAMap() {
 		assertThat(call("echo", new Quote("ACME"), Object.class).join()).isEqualTo(Map.of("symbol", "ACME"));
 		assertThat(call("echo", List.of(new Quote("ACME"), 7L), Object.class).join())
 			.isEqualTo(List.of(Map.of("symbol", "ACME"), 7L));
@@ -123,7 +123,7 @@ class MessageTypesTests {
 	}
 
 	@Test
-	void whenValueCannotBeEncodedShouldFailAtOnce() {
+	void whenValueCannotBeEncodedSendAndCallShouldThrowImmediately() {
 		GossipMessenger messenger = a.getMessenger();
 		assertThatIllegalArgumentException().isThrownBy(() -> messenger.send(B, "echo", "\uD800"));
 		assertThatIllegalArgumentException().isThrownBy(() -> messenger.call(B, "echo", "\uD800", Object.class));
@@ -137,7 +137,8 @@ class MessageTypesTests {
 			assertFails(c.call(A, "mirror", TupleTerm.of(mark, BinaryTerm.ofUtf8("4"), AtomTerm.of("x")), CALL_TIMEOUT),
 					Reason.REQUEST_UNREADABLE, Side.THERE, "cannot read the request");
 			c.send(A, "mirror", TupleTerm.of(mark, BinaryTerm.ofUtf8("lll"), Term.of(List.of())));
-			// A message without Java type information is read as if a BEAM node sent it
+			// The link still works. The atom 'ok' has no Java type information, so the
+			// handler receives it as a string, as it would from an Erlang node.
 			assertThat(c.call(A, "mirror", AtomTerm.of("ok"), CALL_TIMEOUT).get(10, TimeUnit.SECONDS))
 				.hasToString("{'$java',<<\"s\">>,<<\"ok\">>}");
 			assertThat(c.links()).hasSize(1);
