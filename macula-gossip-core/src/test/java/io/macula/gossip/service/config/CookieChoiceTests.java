@@ -37,7 +37,7 @@ class CookieChoiceTests {
 	}
 
 	@Test
-	void whenNoCookieIsConfiguredShouldReadEnvironmentVariablesInOrder() {
+	void whenNoCookieIsConfiguredShouldUseTheFirstNonEmptyCookieEnvironmentVariable() {
 		assertThat(choose(null, List.of(), List.of("secret"), Map.of("ERLANG_COOKIE", "e", "RELEASE_COOKIE", "r"))
 			.cookies()
 			.proven()).containsExactly(Cookie.of("r"));
@@ -56,7 +56,7 @@ class CookieChoiceTests {
 	}
 
 	@Test
-	void whenNothingIsSetShouldBeOpenAndAlsoAcceptTheUsersCookie() {
+	void whenNoCookieOrSecretIsSetShouldAcceptTheDefaultCookieAndTheCookieFile() {
 		CookieChoice choice = choose(null, List.of(), List.of(), Map.of());
 		assertThat(choice.cookies().proven()).containsExactly(Cookie.of("macula"));
 		assertThat(choice.cookies().acceptedOnly()).containsExactly(Cookie.of("from-file"));
@@ -64,17 +64,17 @@ class CookieChoiceTests {
 	}
 
 	@Test
-	void whenClusterIsOpenShouldHaveNoKeyAndNeverDialWithAcceptedCookies() {
+	void whenClusterIsOpenShouldDialOnlyWithTheDefaultCookieAndDeriveNoKey() {
 		CookieChoice choice = choose(null, List.of("old"), List.of(), Map.of());
 		assertThat(choice.cookies().proven()).containsExactly(Cookie.of("macula"));
 		assertThat(choice.cookies().acceptedOnly()).contains(Cookie.of("old"));
 		assertThat(choice.keys()).isEmpty();
 		CookieChoice same = choose("macula", List.of(), List.of(), Map.of());
-		assertThat(same.open()).as("the cluster is open if the well-known cookie is configured explicitly").isTrue();
+		assertThat(same.open()).as("the cluster is open if the public default cookie 'macula' is configured explicitly").isTrue();
 		assertThat(same.keys()).isEmpty();
 		CookieChoice fromEnvironment = choose(null, List.of("old"), List.of(), Map.of("MACULA_COOKIE", "macula"));
 		assertThat(fromEnvironment.open())
-			.as("the cluster is open if an environment variable holds the well-known cookie")
+			.as("the cluster is open if an environment variable is set to the public default cookie 'macula'")
 			.isTrue();
 		assertThat(fromEnvironment.keys()).isEmpty();
 		assertThat(fromEnvironment.cookies().proven()).containsExactly(Cookie.of("macula"));
@@ -85,19 +85,19 @@ class CookieChoiceTests {
 		assertThat(choose("mine", List.of(), List.of(), Map.of()).keys()).hasSize(1);
 		assertThat(choose("macula", List.of(), List.of("secret"), Map.of()).keys()).hasSize(1);
 		assertThat(choose(null, List.of(), List.of("new", "old"), Map.of()).keys())
-			.as("each secret forms one key with its own derived cookie")
+			.as("two secrets without a configured cookie produce two keys, one per secret")
 			.hasSize(2);
 		assertThat(choose("mine", List.of("other"), List.of("new", "old"), Map.of()).keys()).hasSize(4);
 		assertThat(CookieChoice.choose("mine", List.of(), null, List.of("to-come"), (name) -> null, this.home).keys())
-			.as("the cookie forms one key without a secret and one with the accepted secret")
+			.as("two keys are derived: one from the cookie alone, and one from the cookie and the accepted secret")
 			.hasSize(2);
 		assertThat(choose("mine", List.of("macula"), List.of(), Map.of()).keys())
-			.as("the well-known cookie forms no key")
+			.as("no key is derived from the public default cookie 'macula'")
 			.hasSize(1);
 	}
 
 	@Test
-	void whenCookieIsInvalidShouldNameItsSource() {
+	void whenCookieIsInvalidErrorMessageShouldSayWhereTheCookieCameFrom() {
 		assertThatExceptionOfType(GossipConfigurationException.class)
 			.isThrownBy(() -> choose(null, List.of(), List.of(), Map.of("ERLANG_COOKIE", "x".repeat(300))))
 			.withMessageStartingWith("distribution.cookie: ")

@@ -31,7 +31,7 @@ class MetadataTests {
 	}
 
 	@Test
-	void applicationNameShouldBeReservedAndNotCountAsAnEntry() {
+	void applicationNameShouldUseAReservedKeyThatDoesNotCountTowardsTheEntryLimit() {
 		Map<String, String> largest = new HashMap<>();
 		for (int i = 0; i < Metadata.MAX_ENTRIES; i++) {
 			largest.put("key" + i, "value");
@@ -78,7 +78,7 @@ class MetadataTests {
 	}
 
 	@Test
-	void acceptedMetadataShouldFitTheSmallestMessageSize() {
+	void largestValidMetadataShouldFitWithinTheLowestConfigurableMessageSizeLimit() {
 		Map<String, String> largest = new HashMap<>();
 		for (int i = 0; i < 15; i++) {
 			largest.put("key" + i, "\u20ac".repeat(Metadata.MAX_CHARACTERS));

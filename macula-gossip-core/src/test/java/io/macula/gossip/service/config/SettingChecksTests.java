@@ -17,12 +17,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SettingChecksTests {
 
 	/**
-	 * A libcluster node waits up to five seconds between announcements, regardless of
-	 * this node's interval.
+	 * A libcluster node waits up to five seconds between announcements. With that
+	 * protocol, the timeouts must therefore assume an interval of at least five seconds.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "MACULA, 1500, 1500", "LIBCLUSTER, 1500, 5000", "LIBCLUSTER, 8000, 8000" })
-	void defaultTimeoutsShouldSuitTheLongestIntervalOfTheProtocol(Protocol protocol, int interval, int longest) {
+	void defaultTimeoutsShouldBeBasedOnTheLongestAnnouncementIntervalOfTheProtocol(Protocol protocol, int interval, int longest) {
 		FailureDetection limits = SettingChecks
 			.membership(ConnectionMode.HEARTBEAT, Duration.ofMillis(interval), new FailureDetectionSettings(), protocol,
 					10, true)
