@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that {@link ConnectTimes} times link attempts and keeps no state for finished
- * ones.
+ * Tests that {@link ConnectTimes} measures how long link attempts take, and keeps no
+ * state for finished attempts.
  */
 class ConnectTimesTests {
 
@@ -25,7 +25,7 @@ class ConnectTimesTests {
 	private final ConnectTimes times = new ConnectTimes();
 
 	@Test
-	void whenAttemptEndsShouldReportItsOutcome() {
+	void statisticsShouldCountSuccessfulFailedAndRefusedLinkAttempts() {
 		this.times.begin(NODE);
 		this.times.linked(NODE);
 		this.times.begin(NODE);
@@ -52,12 +52,13 @@ class ConnectTimesTests {
 	}
 
 	/**
-	 * Any host can announce unreachable names. If their entries were kept, they would
-	 * fill the table.
+	 * Any host can announce the names of unreachable nodes. If failed attempts were kept,
+	 * they would fill the table of pending attempts, and no new attempt could be
+	 * measured.
 	 */
 	@ParameterizedTest
 	@EnumSource
-	void whenAttemptEndsShouldKeepNoStateForTheName(Outcome outcome) {
+	void whenLinkAttemptFailsShouldKeepNoStateForTheNode(Outcome outcome) {
 		for (int i = 0; i < MAX; i++) {
 			NodeName forged = NodeName.of("forged-" + i + "@10.0.0.9");
 			this.times.begin(forged);
@@ -72,7 +73,7 @@ class ConnectTimesTests {
 	}
 
 	@Test
-	void whenTooManyAttemptsArePendingShouldTimeOnlyUpToTheLimit() {
+	void whenPendingAttemptsExceedTheLimitShouldNotMeasureTheExtraAttempts() {
 		for (int i = 0; i <= MAX; i++) {
 			this.times.begin(NodeName.of("node-" + i + "@10.0.0.9"));
 		}

@@ -52,7 +52,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void whenOwnAnnouncementsStopLoopingBackShouldSuggestAProcessPauseFirst() {
+	void whenOwnAnnouncementsStopLoopingBackShouldListAPausedProcessAsTheFirstLikelyCause() {
 		this.diagnosis.ownReceived(ETH0, seconds(1));
 		this.diagnosis.ticked(seconds(9));
 		assertThat(this.diagnosis.problems(seconds(9))).satisfiesExactly(
@@ -61,7 +61,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void whenGossipLoopStallsShouldReportForHowLong() {
+	void whenGossipLoopStallsShouldReportTheDurationOfTheStall() {
 		receiveOwnAnnouncements(seconds(9));
 		assertThat(this.diagnosis.problems(seconds(10))).singleElement()
 			.asString()
@@ -86,19 +86,20 @@ class DiagnosisTests {
 	}
 
 	/**
-	 * Node names are registered per host, and any host can forge a conflicting
-	 * announcement. So only a conflict from this host shows that the name is taken.
+	 * Node names are registered per host, and any remote host can forge an announcement
+	 * with this node's name. Only a conflicting announcement from this host therefore
+	 * shows that the name is taken.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "127.0.0.1, true", "10.0.0.9, false" })
-	void whenConflictComesFromAnotherHostShouldNotConsiderTheNameTaken(String from, boolean taken) {
+	void nodeNameShouldCountAsTakenOnlyIfTheConflictingAnnouncementComesFromThisHost(String from, boolean taken) {
 		this.diagnosis.registration().unregistered("the name is taken", true, System.nanoTime() - seconds(60));
 		this.diagnosis.received(AnnouncementResult.CONFLICT, null, new InetSocketAddress(from, 5), Origin.OTHER);
 		assertThat(this.diagnosis.registration().isNameTaken(System.nanoTime())).isEqualTo(taken);
 	}
 
 	@Test
-	void whenReceivingFailsShouldReportItUntilADatagramArrives() {
+	void whenReceivingFailsShouldReportTheFailureUntilADatagramArrives() {
 		this.diagnosis.receiveFailed("it broke");
 		assertThat(this.diagnosis.problems(0)).containsExactly("Announcements cannot be received: it broke.");
 		this.diagnosis.received(AnnouncementResult.ACCEPTED, null, new InetSocketAddress("10.0.0.9", 5), Origin.OTHER);
@@ -106,14 +107,14 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void whenLoopbackIsNotExpectedShouldReportNoProblem() {
+	void whenPeersAreConfiguredShouldNotReportMissingMulticastLoopback() {
 		Diagnosis withPeers = create(false);
 		withPeers.ticked(seconds(9));
 		assertThat(withPeers.problems(seconds(9))).isEmpty();
 	}
 
 	@Test
-	void whenInterfaceIsNewShouldNotReportMissingLoopbackYet() {
+	void whenInterfaceWasJustAddedShouldNotYetReportMissingMulticastLoopback() {
 		this.diagnosis.networkChanged(List.of(ETH0), seconds(9));
 		this.diagnosis.ticked(seconds(9));
 		this.diagnosis.ownReceived(ETH0, seconds(9));
@@ -123,7 +124,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void whenOwnAnnouncementsLoopBackShouldReportTheTimePerInterface() {
+	void interfaceStatusShouldShowWhenAnOwnAnnouncementLastLoopedBack() {
 		long now = System.nanoTime();
 		this.diagnosis.ownReceived(ETH1, now);
 		this.diagnosis.sent(ETH0, "no");

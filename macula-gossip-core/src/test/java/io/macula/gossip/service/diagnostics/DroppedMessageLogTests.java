@@ -24,7 +24,7 @@ class DroppedMessageLogTests {
 	private final DroppedMessageLog log = new DroppedMessageLog(new RateLimitedLog(this.logger, this.now::get));
 
 	@Test
-	void whenMessagesAreDroppedShouldLogTheStartAndThenTheTotal() {
+	void whenMessagesAreDroppedShouldLogTheFirstDropAndLaterTheTotalCount() {
 		InOrder lines = inOrder(this.logger);
 		began();
 		passSeconds(2);
@@ -35,7 +35,7 @@ class DroppedMessageLogTests {
 	}
 
 	@Test
-	void whenDropsComeInManyBurstsShouldLimitLogLinesAndKeepTheCount() {
+	void whenMessagesAreDroppedInManyBurstsShouldLogOneCombinedCountForTheLaterBursts() {
 		InOrder lines = inOrder(this.logger);
 		for (int i = 0; i < 10; i++) {
 			passSeconds(2);

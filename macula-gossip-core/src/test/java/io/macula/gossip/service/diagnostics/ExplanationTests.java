@@ -43,7 +43,7 @@ class ExplanationTests {
 	private List<String> problems = List.of();
 
 	@Test
-	void whenNodeIsUnknownAndLoopbackWorksShouldListLikelyCauses() {
+	void whenNodeIsUndiscoveredAlthoughMulticastLoopbackWorksShouldListLikelyCauses() {
 		assertThat(explain(NEAR)).singleElement()
 			.asString()
 			.contains("'lo' with 127.0.0.1", "own announcements loop back", "1) it is not running",
@@ -70,19 +70,19 @@ class ExplanationTests {
 			.asString()
 			.contains("127.0.0.2", "412", "2026-11-23T10:00:00Z", "they are forged");
 		assertThat(explain(NodeName.of("b@host.example")))
-			.as("both refused sources are listed for a node whose address is unknown")
+			.as("if the node's address is unknown, the explanation lists both hosts whose datagrams were refused")
 			.hasSize(2);
 	}
 
 	@Test
-	void whenNodeIsOnAnotherNetworkShouldSuggestInterfacesAndPeers() {
+	void whenNodeIsOnAnotherNetworkShouldSuggestTheInterfacesAndPeersProperties() {
 		assertThat(explain(FAR)).singleElement()
 			.asString()
 			.contains("10.77.0.9 is outside", "'lo' with 127.0.0.1", "macula.gossip.interfaces", "macula.gossip.peers");
 	}
 
 	@Test
-	void whenNodeIsAPeerShouldGiveUnicastAdvice() {
+	void whenMissingNodeIsAConfiguredPeerShouldGiveUnicastInsteadOfMulticastAdvice() {
 		this.peers = List.of(
 				new GossipPeer("c", List.of(new InetSocketAddress(IpLiteral.parse("10.77.0.9"), 45892)), null),
 				new GossipPeer("db.example", List.of(), "the name is not known"));
@@ -103,7 +103,7 @@ class ExplanationTests {
 	}
 
 	@Test
-	void whenNodeIsUpOrSuspectedShouldReportSinceWhen() {
+	void whenNodeIsUpOrSuspectedShouldReportHowLongItHasBeenUpOrSilent() {
 		assertThat(explain(node(NodeState.CONNECTED, null))).singleElement()
 			.asString()
 			.contains("up since 2026-11-23T10:00:01Z", "2026-11-23T10:00:02Z from 127.0.0.2");

@@ -48,7 +48,7 @@ class RateLimitedLogTests {
 	}
 
 	@Test
-	void whenAFloodEndsShouldLogTheSuppressedCountOnce() {
+	void whenRepeatedWarningsStopShouldLogTheNumberOfSuppressedWarningsOnce() {
 		for (int i = 0; i < 100; i++) {
 			this.log.defer(RateLimitedLog.Kind.FORGED, () -> "forged");
 		}

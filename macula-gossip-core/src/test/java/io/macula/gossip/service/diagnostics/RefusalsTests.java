@@ -60,7 +60,7 @@ class RefusalsTests {
 	}
 
 	@Test
-	void whenDatagramIsForeignShouldListItWithoutLogging() {
+	void datagramOfAnotherProtocolShouldBeListedAsRefusedButNotLogged() {
 		this.refusals.received(AnnouncementResult.FOREIGN, null, SOURCE);
 		this.warnings.flush();
 		then(this.log).shouldHaveNoInteractions();
@@ -71,7 +71,7 @@ class RefusalsTests {
 	}
 
 	@Test
-	void whenManyHostsAreRefusedShouldKeepOnlyTheMostRecent() {
+	void whenManyHostsAreRefusedShouldKeepOnlyTheMostRecentRefusals() {
 		for (int i = 0; i < 1000; i++) {
 			this.refusals.received(AnnouncementResult.FOREIGN, null, SOURCE);
 			this.refusals.received(AnnouncementResult.FORGED, null,

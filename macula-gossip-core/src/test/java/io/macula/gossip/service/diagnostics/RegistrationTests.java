@@ -14,17 +14,17 @@ class RegistrationTests {
 	private final Registration registration = new Registration(Duration.ofMillis(1500), true, false);
 
 	@Test
-	void whenAnotherEpmdTakesOverInTimeShouldLogNothing() {
+	void whenEpmdIsLostAndQuicklyReplacedShouldReportNothing() {
 		this.registration.unregistered("the connection to EPMD ended", false, 0);
 		assertThat(this.registration.takeUnreportedProblem(millis(9))).isNull();
 		assertThat(this.registration.problem(millis(9))).isNull();
-		assertThat(this.registration.registered()).as("no recovery is reported, because no problem was reported")
+		assertThat(this.registration.registered()).as("registering again reports no recovery, because the brief EPMD outage was never reported")
 			.isFalse();
 		assertThat(this.registration.takeUnreportedProblem(millis(5000))).isNull();
 	}
 
 	@Test
-	void whenUnregisteredForLongShouldLogOnceAndAgainOnRecovery() {
+	void whenEpmdOutageExceedsTheGracePeriodShouldReportTheProblemAndTheRecoveryOnceEach() {
 		this.registration.unregistered("the connection to EPMD ended", false, 0);
 		this.registration.unregistered("EPMD does not answer", false, millis(1000));
 		assertThat(this.registration.takeUnreportedProblem(millis(2000))).contains("not registered with EPMD",
@@ -37,17 +37,17 @@ class RegistrationTests {
 	}
 
 	@Test
-	void whenEpmdRefusesTheNameAndItsOwnerAnnouncesShouldReportItTaken() {
+	void whenEpmdRefusesTheNameAndAnotherNodeAnnouncesThatNameShouldReportTheNameAsTaken() {
 		this.registration.duplicateNameReceived(0);
 		assertThat(this.registration.isNameTaken(0))
-			.as("a duplicate announcement alone does not show that the name is taken")
+			.as("another node's announcement of the same name does not mark the name as taken unless EPMD also refuses the name")
 			.isFalse();
 		this.registration.unregistered("the name is taken", true, millis(1000));
 		assertThat(this.registration.isNameTaken(millis(2799)))
-			.as("the name counts as taken while its owner still has time to announce it")
+			.as("after EPMD refuses the name, it counts as taken until the wait for the other node's announcement times out")
 			.isTrue();
 		assertThat(this.registration.isNameTaken(millis(2800)))
-			.as("the name no longer counts as taken if its owner has not announced it in time")
+			.as("the name no longer counts as taken if no other node announces it within 1.2 intervals of EPMD's refusal")
 			.isFalse();
 		this.registration.duplicateNameReceived(millis(3000));
 		this.registration.unregistered("EPMD does not answer", false, millis(3500));
@@ -61,15 +61,15 @@ class RegistrationTests {
 	}
 
 	@Test
-	void whenEpmdIsOptionalAndAnotherTakesOverInTimeShouldReportNothing() {
+	void whenOptionalEpmdIsLostAndQuicklyReplacedShouldReportNothing() {
 		Registration optional = new Registration(Duration.ofMillis(1500), true, true);
 		optional.unregistered("the connection to EPMD ended", false, 0);
 		assertThat(optional.takeUnreportedLimitation(millis(1999))).isNull();
-		assertThat(optional.registered()).as("no recovery is reported, because no limitation was reported").isFalse();
+		assertThat(optional.registered()).as("registering again reports no recovery, because the brief outage of the optional EPMD was never reported").isFalse();
 	}
 
 	@Test
-	void whenEpmdIsOptionalOnlyARefusedNameShouldBeAProblem() {
+	void whenEpmdIsOptionalShouldReportAProblemOnlyIfEpmdRefusesTheNodeName() {
 		Registration optional = new Registration(Duration.ofMillis(1500), true, true);
 		optional.unregistered("EPMD closed the connection", false, 0);
 		assertThat(optional.problem(millis(2000))).isNull();
