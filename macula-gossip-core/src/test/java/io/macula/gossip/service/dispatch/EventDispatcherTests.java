@@ -98,7 +98,7 @@ class EventDispatcherTests {
 	}
 
 	@Test
-	void whenThreadCannotBeStartedShouldDeliverAfterALaterAttemptSucceeds() {
+	void whenDeliveryThreadFailsToStartShouldKeepEventsQueuedUntilAThreadStarts() {
 		AtomicInteger broken = new AtomicInteger(2);
 		EventDispatcher dispatcher = new EventDispatcher((task) -> {
 			if (broken.getAndDecrement() > 0) {
@@ -112,7 +112,7 @@ class EventDispatcherTests {
 		dispatcher.resume();
 		assertThat(this.delivered).isEmpty();
 		dispatcher.resume();
-		assertThat(this.delivered).as("resume() delivers the queued event without a further dispatch")
+		assertThat(this.delivered).as("resume() delivers the queued event without waiting for a new event to be dispatched")
 			.containsExactly("a@h");
 		dispatcher.dispatch(TestEvents.up("b@h"));
 		assertThat(this.delivered).containsExactly("a@h", "b@h");
@@ -120,7 +120,7 @@ class EventDispatcherTests {
 	}
 
 	@Test
-	void whenLoggingAlsoFailsShouldKeepDelivering() {
+	void whenLoggingAListenerFailureThrowsShouldKeepDeliveringEvents() {
 		willThrow(new IllegalStateException("disk full")).given(this.logger).error(any(), any());
 		EventDispatcher dispatcher = dispatcher(10, List.of((event) -> {
 			throw new IllegalStateException("listener");

@@ -20,7 +20,7 @@ class HandlerLockTests {
 	private final AtomicInteger stuck = new AtomicInteger();
 
 	@Test
-	void whenHolderIsStuckShouldWaitForItOnlyOnce() {
+	void whenLockHolderIsStuckOnlyTheFirstCallerShouldWaitForTheTimeout() {
 		HandlerLock lock = new HandlerLock(SECOND / 10);
 		ReentrantLock held = lock.acquire(this.stuck::incrementAndGet);
 		for (int i = 0; i < 10; i++) {
@@ -31,7 +31,7 @@ class HandlerLockTests {
 	}
 
 	@Test
-	void whenHolderMakesProgressShouldWaitBeyondTheTimeout() throws Exception {
+	void whenLockHolderMakesProgressShouldKeepWaitingForTheLockBeyondTheTimeout() throws Exception {
 		HandlerLock lock = new HandlerLock(SECOND);
 		ReentrantLock held = lock.acquire(this.stuck::incrementAndGet);
 		CompletableFuture<ReentrantLock> next = CompletableFuture
@@ -48,7 +48,7 @@ class HandlerLockTests {
 	}
 
 	@Test
-	void whenInterruptedShouldAcquireAndKeepTheInterruptFlag() {
+	void whenInterruptedShouldStillAcquireTheLockAndKeepTheInterruptFlag() {
 		HandlerLock lock = new HandlerLock(SECOND);
 		Thread.currentThread().interrupt();
 		lock.release(lock.acquire(this.stuck::incrementAndGet));

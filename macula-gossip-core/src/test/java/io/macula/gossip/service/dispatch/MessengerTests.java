@@ -90,7 +90,7 @@ class MessengerTests {
 	}
 
 	@Test
-	void whenHandlerReturnsAValueShouldReplyOnlyToCalls() throws Exception {
+	void handlerResultShouldBeEncodedOnlyForCallsAndNotForOneWayMessages() throws Exception {
 		this.messenger.register("thing", (message) -> Thread.currentThread());
 		MessageHandler handler = registered(this.links);
 		NodeName sender = NodeName.of("b@127.0.0.1");
@@ -118,7 +118,7 @@ class MessengerTests {
 	}
 
 	@Test
-	void whenNameIsReservedShouldNeitherRegisterNorUnregisterIt() {
+	void whenHandlerNameIsReservedShouldNeitherRegisterNorUnregisterAHandler() {
 		assertThat(ReservedNames.ALL).containsExactlyInAnyOrder("macula_gossip", "net_kernel", "global_name_server",
 				"macula_gossip_nobody", "macula_gossip_drained", "macula_gossip_peers", "macula_gossip_stalled");
 		for (String name : ReservedNames.ALL) {
@@ -130,7 +130,7 @@ class MessengerTests {
 	}
 
 	@Test
-	void whenMessagesArriveOnSeveralLinksShouldHandleOneAtATime() throws Exception {
+	void whenMessagesArriveOnOldAndNewLinksHandlerShouldProcessOneMessageAtATime() throws Exception {
 		this.messenger.register("thing", this::handleOnceReleased);
 		MessageHandler former = registered(this.links);
 		LinkLayer next = mock();
@@ -175,12 +175,12 @@ class MessengerTests {
 		this.released.countDown();
 		thread.join();
 		assertThat(awaitStopped(Duration.ofDays(1))).isTrue();
-		assertThat(this.handled).as("a message queued before the stop is not handled after a restart")
+		assertThat(this.handled).as("a message that was queued before the messenger stopped is not handled after the messenger restarts")
 			.containsExactly("first");
 	}
 
 	@Test
-	void whenUnregisteredShouldNotHandleQueuedMessages() {
+	void whenHandlerIsUnregisteredShouldNotHandleQueuedMessages() {
 		this.released.countDown();
 		this.messenger.register("thing", this::handleOnceReleased);
 		MessageHandler handler = registered(this.links);
@@ -220,7 +220,7 @@ class MessengerTests {
 	}
 
 	@Test
-	void droppedMessageCountShouldIncludeEarlierLinks() {
+	void droppedMessageCountShouldIncludeMessagesDroppedBeforeARestart() {
 		assertThat(new Messenger("default", new MessageCodec(null), MessageObserver.NONE, Duration.ZERO, null, mock())
 			.statistics()
 			.dropped()).isZero();

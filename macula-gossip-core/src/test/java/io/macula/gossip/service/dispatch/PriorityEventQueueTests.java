@@ -17,7 +17,7 @@ class PriorityEventQueueTests {
 	private final PriorityEventQueue queue = new PriorityEventQueue(100, 10);
 
 	@Test
-	void whenBacklogIsLargeShouldDropEventsOfNodesThatWentDownBeforeDelivery() {
+	void whenBacklogIsLargeShouldDropAllEventsOfANodeThatGoesDownBeforeItsUpEventIsDelivered() {
 		up("known@h");
 		assertThat(next()).isEqualTo("UP known@h");
 		for (int i = 0; i < 10; i++) {
@@ -39,7 +39,7 @@ class PriorityEventQueueTests {
 	}
 
 	@Test
-	void whenBacklogIsSmallShouldDeliverEveryUpAndDown() {
+	void whenBacklogIsSmallShouldDeliverEveryUpAndDownEvent() {
 		up("a@h");
 		down("a@h");
 		up("a@h");
