@@ -24,15 +24,15 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests for which challenges {@link ChallengeResponder} answers within its per-second
- * quotas.
+ * Tests for {@link ChallengeResponder}: which challenges it answers, and how it limits
+ * the number of responses per second.
  */
 class ChallengeResponderTests {
 
 	private static final NodeName SELF = NodeName.of("orders@10.0.0.1");
 
 	/**
-	 * A number of challenges that exceeds every quota.
+	 * The number of challenges that a test sends to exceed a host's rate limit.
 	 */
 	private static final int MANY = 2100;
 
@@ -53,18 +53,18 @@ class ChallengeResponderTests {
 	}
 
 	@Test
-	void whenChallengeIsRepeatedShouldNotUseTheQuotaForNewOnes() {
+	void whenOneChallengeIsReplayedManyTimesShouldStillAnswerNewChallenges() {
 		byte[] recorded = newChallenge();
 		for (int i = 0; i < MANY; i++) {
 			receive(recorded, "10.0.0.2");
 		}
 		assertThat(receive(recorded, "10.0.0.2")).isEqualTo(AnnouncementResult.LIMITED);
-		assertThat(receive(newChallenge(), "10.0.0.2")).as("a new challenge from the same host is still answered")
+		assertThat(receive(newChallenge(), "10.0.0.2")).as("a new challenge is answered although the same host has exceeded the rate limit for replayed challenges")
 			.isEqualTo(AnnouncementResult.PROOF);
 	}
 
 	@Test
-	void whenChallengeIsRetriedAfterLossShouldRespondEachTime() {
+	void whenChallengeIsRetriedAFewTimesShouldAnswerEveryRetry() {
 		byte[] challenge = newChallenge();
 		for (int i = 0; i < 8; i++) {
 			assertThat(receive(challenge, "10.0.0.2")).isEqualTo(AnnouncementResult.PROOF);
@@ -81,7 +81,7 @@ class ChallengeResponderTests {
 	}
 
 	@Test
-	void whenChallengesComeFromOneIpv6NetworkShouldApplyOneQuota() {
+	void addressesInTheSameIpv6NetworkShouldShareOneRateLimit() {
 		for (int i = 0; i < MANY; i++) {
 			receive(newChallenge(), "2001:db8:0:1::" + Integer.toHexString(i + 1));
 		}
@@ -99,8 +99,9 @@ class ChallengeResponderTests {
 	}
 
 	/**
-	 * A node that has a cookie but no secret accepts an open node's announcements. It
-	 * then challenges the open node with a key that the open node does not have.
+	 * A node in an open cluster (a cluster without a key) can receive challenges that are
+	 * signed with a key. They come from nodes that have a cookie but no secret, because
+	 * those nodes accept unsigned announcements.
 	 */
 	@Test
 	void whenClusterIsOpenShouldAnswerOnlyChallengesWithoutAKey() {
@@ -113,7 +114,7 @@ class ChallengeResponderTests {
 	}
 
 	@Test
-	void whenTooManyChallengesAreRememberedShouldTreatTheOldestAsNew() {
+	void whenCacheOfAnsweredChallengesOverflowsShouldForgetTheOldestChallenge() {
 		AtomicLong now = new AtomicLong();
 		ChallengeResponder responder = new ChallengeResponder(this.format, SELF, () -> 4711, this.node, mock(), mock(),
 				mock(), now::get);
@@ -129,12 +130,12 @@ class ChallengeResponderTests {
 		}
 		assertThat(receive(responder, last, "10.0.0.2")).isEqualTo(AnnouncementResult.LIMITED);
 		assertThat(receive(responder, first, "10.0.0.2"))
-			.as("a challenge that is no longer remembered is answered as a new one")
+			.as("a challenge that was evicted from the cache of answered challenges is not rate-limited as a replay")
 			.isEqualTo(AnnouncementResult.PROOF);
 	}
 
 	@Test
-	void whenAChallengeHasAnUnknownKeyShouldCountItAsForgedOnlyIfItIsNewAndForThisNode() {
+	void challengeWithAnUnknownKeyShouldCountAsForgedUnlessAlreadyAnsweredOrMeantForAnotherNode() {
 		ChallengeFormat rotating = new ChallengeFormat(
 				List.of(ChallengeFormat.key("", "cookie"), ChallengeFormat.key("", "next")));
 		byte[] nonce = ChallengeFormat.newNonce();

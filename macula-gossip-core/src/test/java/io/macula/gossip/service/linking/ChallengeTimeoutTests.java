@@ -23,18 +23,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ChallengeTimeoutTests extends ChallengesFixture {
 
 	/**
-	 * Total time of four attempts of 100 ms each. The test clock does not advance during
-	 * the attempts.
+	 * Total duration of a challenge's four attempts of 100 ms each. The test clock does
+	 * not advance during the attempts, so tests add this duration to the clock
+	 * themselves.
 	 */
 	private static final Duration ALL_ATTEMPTS = Duration.ofMillis(400);
 
 	@Test
-	void whenNodeDoesNotRespondShouldTimeOutAndReleaseItsPermit() throws Exception {
+	void whenChallengeTimesOutShouldAllowANewChallengeToTheSameNode() throws Exception {
 		NodeName absent = NodeName.of("absent@127.0.0.1");
 		this.challenges.challenge(absent, LOOPBACK, null, this.callback);
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 		assertThat(this.challenges.challenge(absent, LOOPBACK, null, this.callback))
-			.as("a new challenge is accepted after the first one has timed out")
+			.as("a node can be challenged again after its previous challenge has timed out")
 			.isTrue();
 	}
 
@@ -64,7 +65,7 @@ class ChallengeTimeoutTests extends ChallengesFixture {
 
 	@ParameterizedTest
 	@CsvSource({ "-1, 1", "0, 0" })
-	void whenTooManyChallengesHaveTimedOutShouldForgetTheOldest(int beyondLimit, int expectedResponses)
+	void whenTooManyChallengesHaveTimedOutShouldIgnoreALateResponseToTheOldestChallenge(int beyondLimit, int expectedResponses)
 			throws Exception {
 		PendingChallenges challenges = challengesWithTestClock(Duration.ofMillis(20));
 		Decoded.Response response = challengeUntilTimeout(challenges);
@@ -85,7 +86,7 @@ class ChallengeTimeoutTests extends ChallengesFixture {
 	}
 
 	@Test
-	void whenResponseHasAnotherNonceOrNodeShouldIgnoreIt() throws Exception {
+	void responseWithTheWrongNonceOrNodeNameShouldBeIgnored() throws Exception {
 		NodeName absent = NodeName.of("absent@127.0.0.1");
 		this.challenges.challenge(absent, LOOPBACK, null, this.callback);
 		Decoded.Challenge challenge = (Decoded.Challenge) this.receivedChallenges.take().decoded();
@@ -95,7 +96,7 @@ class ChallengeTimeoutTests extends ChallengesFixture {
 	}
 
 	@Test
-	void whenHostExceedsItsQuotaShouldRefuseOnlyThatHost() {
+	void whenOneHostHasTooManyPendingChallengesShouldStillChallengeOtherHosts() {
 		ChallengeFormat one = new ChallengeFormat(List.of(ChallengeFormat.key("", "one")));
 		PendingChallenges withLongTimeout = new PendingChallenges(one, this.challenger, this.port,
 				new OwnedThreads(Thread::new).timer("test-ask"), WARNINGS, Duration.ofMinutes(1), System::nanoTime);

@@ -43,7 +43,8 @@ abstract class ChallengesFixture {
 	static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
 	/**
-	 * Nine keys, as many as a node with three secrets and three cookies has.
+	 * The nine keys of a node with three secrets and three cookies: one key for each
+	 * combination.
 	 */
 	static final List<Secret> KEYS = IntStream.range(0, 9).mapToObj((i) -> ChallengeFormat.key("", "" + i)).toList();
 
@@ -169,7 +170,8 @@ abstract class ChallengesFixture {
 		else if (channel == this.challenger && Arrays.equals(datagram, ANNOUNCEMENT)) {
 			this.announcements.add(source);
 		}
-		// Both sockets share the port, so the OS may deliver a unicast to either one
+		// Both channels share the port, so the OS may deliver a unicast challenge to
+		// either channel. Accept it on both.
 		else if ((channel == this.responder || arrival == Arrival.UNICAST)
 				&& decoded instanceof Decoded.Challenge challenge) {
 			this.receivedChallenges.add(received);

@@ -97,7 +97,7 @@ class DialRuleTests {
 	}
 
 	@Test
-	void whenResponseComesFromTheNamedHostShouldDialItsPortOnce() throws Exception {
+	void whenResponseComesFromTheHostInTheNodeNameShouldDialTheNodeOnce() throws Exception {
 		Decoded.Response response = challengeAndCreateResponse();
 		this.challenges.responseReceived(response, ANNOUNCING.getAddress());
 		this.challenges.responseReceived(response, ANNOUNCING.getAddress());
@@ -107,11 +107,12 @@ class DialRuleTests {
 	}
 
 	/**
-	 * A host that receives a challenge can relay it to the real node and deliver that
-	 * node's response first.
+	 * An attacker can relay a challenge to the real node and forward the response before
+	 * the real node's own response arrives. The forwarded response must not complete the
+	 * challenge.
 	 */
 	@Test
-	void whenResponseComesFromAnotherHostShouldKeepTheChallengePending() throws Exception {
+	void whenResponseComesFromTheWrongHostShouldKeepWaitingForTheRightHost() throws Exception {
 		Decoded.Response response = challengeAndCreateResponse();
 		for (int i = 1; i < 100; i++) {
 			this.challenges.responseReceived(response, InetAddress.getByName("10.0.1." + i));
@@ -124,7 +125,7 @@ class DialRuleTests {
 	}
 
 	@Test
-	void whenOnlyAnotherHostRespondsShouldRefuseAndNameIt() throws Exception {
+	void whenOnlyTheWrongHostRespondsShouldRefuseToDialAndReportThatHost() throws Exception {
 		this.challenges.responseReceived(challengeAndCreateResponse(), InetAddress.getByName("10.0.1.1"));
 		assertThat(this.refused.poll(20, TimeUnit.SECONDS))
 			.startsWith("WRONG_HOST: its announcement came from 10.0.1.1, but its host is 10.0.0.2.");
@@ -132,11 +133,12 @@ class DialRuleTests {
 	}
 
 	/**
-	 * An invalid name can take many bytes. Its challenges would go to the announcement's
-	 * source address, which may be spoofed.
+	 * A name with non-ASCII characters can make a challenge large. The source address of
+	 * an announcement can be spoofed, so an attacker could direct such large challenges
+	 * at another host.
 	 */
 	@Test
-	void whenNameIsInvalidForALinkShouldSendNoChallenge() {
+	void whenNodeNameHasCharactersThatLinksDoNotAllowShouldSendNoChallenge() {
 		NodeName name = NodeName.of("\u4e01@10.0.0.2");
 		connect(name, ANNOUNCING);
 		verify(this.links).connect(name, null);
@@ -144,7 +146,7 @@ class DialRuleTests {
 	}
 
 	@Test
-	void whenNodeLinksMeanwhileShouldCancelItsChallenge() throws Exception {
+	void whenNodeConnectsWhileItsChallengeIsPendingShouldCancelTheChallenge() throws Exception {
 		willDoNothing().given(this.channel).wakeUp();
 		Decoded.Response response = challengeAndCreateResponse();
 		this.rule.linked(link("10.0.0.2", true));
@@ -154,14 +156,14 @@ class DialRuleTests {
 	}
 
 	@Test
-	void whenNodeDoesNotRespondShouldNotDial() throws Exception {
+	void whenNodeDoesNotAnswerTheChallengeShouldNotDialTheNode() throws Exception {
 		challengeAndCreateResponse();
 		assertThat(this.refused.poll(20, TimeUnit.SECONDS)).startsWith("UNPROVEN: it did not answer the UDP challenge");
 		assertThat(this.dialled).isEmpty();
 	}
 
 	@Test
-	void whenHostExceedsItsChallengeQuotaShouldRefuseOnlyThatHost() throws Exception {
+	void whenOneHostHasTooManyPendingChallengesShouldStillDialOtherHosts() throws Exception {
 		// Disable retries so that no challenge times out and releases its permit
 		willDoNothing().given(this.channel).wakeUp();
 		InetSocketAddress many = new InetSocketAddress("10.0.0.9", 40_000);
@@ -177,12 +179,12 @@ class DialRuleTests {
 	}
 
 	/**
-	 * Any host can announce a known name, so priority also requires the address of the
-	 * previous link.
+	 * Any host can announce a known name. A node is therefore dialled with priority only
+	 * if it announces from the address of its previous link.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "10.0.0.2, true", "10.0.0.3, false" })
-	void whenNodeWasLinkedAtTheSameHostShouldDialItWithPriority(String host, boolean priority) throws Exception {
+	void nodeShouldBeDialledWithPriorityOnlyIfItAnnouncesFromTheAddressOfItsPreviousLink(String host, boolean priority) throws Exception {
 		this.rule.linked(link(host, true));
 		this.challenges.responseReceived(challengeAndCreateResponse(), ANNOUNCING.getAddress());
 		assertThat(this.dialled.take()).returns(ANNOUNCING.getAddress(), Destination::address)
@@ -190,7 +192,7 @@ class DialRuleTests {
 	}
 
 	@Test
-	void whenLinkedNodeCannotAnswerChallengesShouldRedialItsLastAddressWithPriority() throws Exception {
+	void whenPreviouslyLinkedNodeDoesNotSupportChallengesShouldRedialItsLastAddressWithPriority() throws Exception {
 		this.rule.linked(link("10.0.0.3", false));
 		connect();
 		assertThat(this.dialled.take())

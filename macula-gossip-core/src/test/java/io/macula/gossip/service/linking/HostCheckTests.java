@@ -21,9 +21,10 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests for {@link HostCheck}, which compares the host in a node name with the source of
- * its announcement. The resolver answers some names at once and blocks on others until
- * the test ends.
+ * Tests for {@link HostCheck}, which compares the host in a node name with the source
+ * address of the node's announcement. The mock DNS resolver blocks until the test ends
+ * for host names that start with {@code slow-}. It answers immediately for all other
+ * names.
  */
 @Timeout(30)
 class HostCheckTests {
@@ -61,7 +62,7 @@ class HostCheckTests {
 	}
 
 	@Test
-	void whenHostHasTooManyQueuedLookUpsShouldRefuseTheNewest() throws Exception {
+	void whenHostHasTooManyQueuedLookUpsShouldRefuseTheNewestLookUp() throws Exception {
 		for (int i = 0; i < MANY; i++) {
 			check("slow-" + i, "10.0.0.66", false);
 		}
@@ -69,7 +70,7 @@ class HostCheckTests {
 	}
 
 	@Test
-	void whenHostSendsManyLiteralAddressesShouldNotDelayOtherHosts() throws Exception {
+	void whenOneHostAnnouncesManyNamesWithIpAddressesShouldNotDelayLookUpsForOtherHosts() throws Exception {
 		for (int i = 0; i < MANY; i++) {
 			check("10.1.1.1", "10.0.0.66", false);
 		}
@@ -88,13 +89,13 @@ class HostCheckTests {
 	}
 
 	@Test
-	void whenNameHasSeveralAddressesShouldUseTheSourceOfTheAnnouncement() throws Exception {
+	void whenHostNameResolvesToSeveralAddressesShouldChooseTheAddressThatSentTheAnnouncement() throws Exception {
 		check("several.example", "10.0.0.3", false);
 		assertThat(outcomeOf("several.example")).isEqualTo("10.0.0.3");
 	}
 
 	@Test
-	void whenLookUpThrowsAnErrorShouldRefuseAsUnknownHost() throws Exception {
+	void whenLookUpThrowsAnErrorShouldReportAnUnknownHost() throws Exception {
 		check("broken.example", "10.0.0.2", false);
 		assertThat(outcomeOf("broken.example")).isEqualTo(
 				"UNKNOWN_HOST its host 'broken.example' cannot be looked up: java.lang.NoClassDefFoundError: gone");

@@ -44,7 +44,7 @@ class MetadataExchangeTests {
 	}
 
 	@Test
-	void whenMetadataIsCachedShouldSendItAtOnceAndAgainIfItChanged() {
+	void newlyLinkedNodeShouldGetCachedMetadataImmediatelyAndAnUpdateIfTheCacheWasStale() {
 		this.exchange.prepare();
 		run();
 		this.exchange.sendInitial(A);
@@ -59,7 +59,7 @@ class MetadataExchangeTests {
 	}
 
 	@Test
-	void whenMetadataIsNotYetReadShouldWaitBeforeSending() {
+	void whenSupplierHasNotBeenCalledYetShouldWaitForItsMetadataBeforeSending() {
 		this.exchange.sendInitial(A);
 		this.exchange.sendInitial(B);
 		assertThat(this.sent).isEmpty();
@@ -97,7 +97,7 @@ class MetadataExchangeTests {
 	}
 
 	@Test
-	void whenSendingToOneNodeFailsShouldStillSendToOthers() {
+	void whenSendingToOneNodeFailsShouldStillSendMetadataToTheOtherNodes() {
 		this.failingRecipient = A;
 		this.exchange.send(List.of(A, B));
 		assertThatIllegalStateException().isThrownBy(this::run);

@@ -42,7 +42,7 @@ class PeerExchangeSimulationTests {
 	}
 
 	@Test
-	void whenOneOutageEndsShouldLinkTwoNodesThatShareANeighbour() {
+	void whenOutageBetweenTwoNodesWithACommonNeighbourEndsShouldLinkThemAgain() {
 		forSeeds((cluster, random) -> {
 			injectFaults(cluster, random);
 			while (!cluster.cuts().isEmpty()) {
@@ -50,14 +50,14 @@ class PeerExchangeSimulationTests {
 				boolean shared = pair.get(0).neighbours().stream().anyMatch(pair.get(1)::isLinkedWith);
 				cluster.run(SETTLE_INTERVALS);
 				assertThat(!shared || pair.get(0).isLinkedWith(pair.get(1)))
-					.as("nodes %s link again after their outage if they share a neighbour", pair)
+					.as("nodes %s link again after the outage between them ends, if both are linked to a common third node", pair)
 					.isTrue();
 			}
 		});
 	}
 
 	@Test
-	void whenNodeStopsOthersShouldForgetItAndStopSendingPeerMessages() {
+	void whenNodeStopsRemainingNodesShouldForgetItAndStopExchangingPeerLists() {
 		forSeeds((cluster, random) -> {
 			injectFaults(cluster, random);
 			Node gone = cluster.any();
@@ -72,8 +72,8 @@ class PeerExchangeSimulationTests {
 
 	/**
 	 * Inject random faults that never partition the cluster: cut network paths, and start
-	 * and stop nodes. Then run until the nodes have forgotten every member that is no
-	 * longer reported.
+	 * and stop nodes. Then run the simulation long enough for the nodes to forget the
+	 * members that have stopped.
 	 */
 	private static void injectFaults(SimulatedExchange cluster, Random random) {
 		if (random.nextBoolean()) {

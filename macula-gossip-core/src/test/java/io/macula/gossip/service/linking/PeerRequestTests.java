@@ -36,7 +36,8 @@ import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
 
 /**
- * Tests for when {@link PeerExchange} sends and requests peer lists.
+ * Tests for the conditions under which {@link PeerExchange} sends and requests peer
+ * lists.
  */
 class PeerRequestTests {
 
@@ -69,7 +70,7 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void whenTheDigestsAgreeShouldRequestNothing() throws Exception {
+	void whenMembershipDigestsMatchShouldNotRequestAPeerList() throws Exception {
 		receiveFromAll(new PeerSummary(PeerSummary.digest(Stream.of(SELF)), 1).appendTo(EMPTY));
 		this.exchange.review(List.of(), 0);
 		then(this.node).should(never()).send(any(), any(), any(Term.class));
@@ -95,7 +96,7 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void whenMemberLeavesShouldNotifyOnlyTwoNodesAndRequestNothing() throws Exception {
+	void whenMemberLeavesGracefullyShouldNotifyOnlyTwoNodes() throws Exception {
 		agreeOnAll();
 		this.exchange.down(this.links.get(9).node(), NodeDownReason.LEFT);
 		this.exchange.review(members(9), 0);
@@ -112,7 +113,7 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void whenLostMemberIsReachableByMulticastShouldNotifyOnlyTwoNodes() throws Exception {
+	void whenDisconnectedMemberIsReachableByMulticastShouldNotifyOnlyTwoNodes() throws Exception {
 		agreeOnAll();
 		this.learned.multicastReceived(this.links.get(9).node(), System.nanoTime());
 		this.exchange.down(this.links.get(9).node(), NodeDownReason.LINK_CLOSED);
@@ -129,7 +130,7 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void whenANodeHasLostAMemberShouldSendItTheCurrentSummary() throws Exception {
+	void whenNodeReportsADifferentMembershipDigestShouldReplyWithTheCurrentLocalDigest() throws Exception {
 		agreeOnAll();
 		this.exchange.review(members(9), 0);
 		clearInvocations(this.node);
@@ -138,7 +139,7 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void whenNewNodeFindsAllMembersItselfShouldNotNotifyAllNodes() throws Exception {
+	void whenNewNodeFindsAllMembersByItselfShouldNotBroadcastTheMembershipChange() throws Exception {
 		agreeOn(9);
 		receive(9, new PeerSummary(7, 1).appendTo(EMPTY));
 		this.exchange.review(members(10), 0);
@@ -158,7 +159,7 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void whenNewNodeDoesNotExchangePeersShouldNotifyAllNodesImmediately() throws Exception {
+	void whenNewNodeDoesNotTakePartInPeerExchangeShouldNotifyAllNodesImmediately() throws Exception {
 		agreeOn(9);
 		this.exchange.review(members(10), 0);
 		assertThat(notifiedNodes()).hasSize(10).doesNotHaveDuplicates();

@@ -23,7 +23,7 @@ class PeerSummaryTests {
 	}
 
 	@Test
-	void whenNamesAreSimilarShouldGiveEachSetItsOwnDigest() {
+	void differentSetsOfSimilarNodeNamesShouldHaveDifferentDigests() {
 		assertThat(digest(1, 2)).isEqualTo(digest(2, 1));
 		assertThat(IntStream.range(0, 200)
 			.boxed()

@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PendingChallengesTests extends ChallengesFixture {
 
 	@Test
-	void whenNodeHasAnnouncedShouldChallengeItAtTheSourceAddress() throws Exception {
+	void challengeShouldBeSentToTheSourceAddressOfTheAnnouncement() throws Exception {
 		InetSocketAddress announcing = announce();
 		assertThat(challengeUntilResponse(announcing)).isEqualTo(NODE + " at 127.0.0.1 port 4711");
 		assertThat(this.receivedChallenges.remove().arrival()).isEqualTo(Arrival.DIRECT);
@@ -40,25 +40,25 @@ class PendingChallengesTests extends ChallengesFixture {
 	}
 
 	@Test
-	void whenSourceAddressDoesNotRespondShouldChallengeAtTheGossipPort() throws Exception {
+	void whenChallengeToTheSourceAddressIsUnansweredShouldRetryAtTheGossipPort() throws Exception {
 		this.respondingRoutes = Set.of(Arrival.UNICAST);
 		assertThat(challengeUntilResponse(unusedAddress())).isEqualTo(NODE + " at 127.0.0.1 port 4711");
 		Received challenge = this.receivedChallenges.remove();
 		assertThat(challenge.arrival()).isEqualTo(Arrival.UNICAST);
 		assertThat(((Decoded.Challenge) challenge.decoded()).key())
-			.as("the retry at the gossip port uses the second key")
+			.as("the challenge that is retried at the gossip port is signed with the second configured key")
 			.isEqualTo(1);
 	}
 
 	@Test
-	void whenGossipPortDoesNotRespondShouldChallengeByMulticast() throws Exception {
+	void whenChallengeToTheGossipPortIsUnansweredShouldRetryByMulticast() throws Exception {
 		this.respondingRoutes = Set.of(Arrival.GROUP);
 		assertThat(challengeUntilResponse(unusedAddress())).isEqualTo(NODE + " at 127.0.0.1 port 4711");
 		assertThat(this.receivedResponses.remove().arrival()).isEqualTo(Arrival.GROUP);
 	}
 
 	@Test
-	void whenNodeIsSlowShouldUseMulticastOnlyForTheLastTryOfEachKey() throws Exception {
+	void whenNodeDoesNotRespondShouldSendOnlyOneMulticastChallengePerKey() throws Exception {
 		InetSocketAddress announcing = announce();
 		NodeName slow = NodeName.of("slow@127.0.0.1");
 		this.challenges.challenge(slow, LOOPBACK, announcing, this.callback);
@@ -78,7 +78,7 @@ class PendingChallengesTests extends ChallengesFixture {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 7, 8, 9 })
-	void whenNodeIsSlowShouldTryEachKeyOnEachRoute(int keys) throws Exception {
+	void whenNodeDoesNotRespondShouldTryEveryKeyAtTheSourceAddressGossipPortAndMulticastGroup(int keys) throws Exception {
 		InetSocketAddress announcing = announce();
 		PendingChallenges challenges = challengesWithTestClock(KEYS.subList(0, keys), Duration.ofMillis(100));
 		challenges.challenge(NodeName.of("slow@127.0.0.1"), LOOPBACK, announcing, recordingCallback(challenges));
@@ -96,7 +96,7 @@ class PendingChallengesTests extends ChallengesFixture {
 	}
 
 	@Test
-	void challengesToTheGossipPortShouldNotUseTheMulticastQuota() throws Exception {
+	void unicastChallengesToTheGossipPortShouldNotCountTowardsTheMulticastRateLimit() throws Exception {
 		InetSocketAddress announcing = announce();
 		PendingChallenges challenges = challengesWithTestClock();
 		for (int i = 0; i < ChallengeSender.FALLBACK_PER_SECOND_AND_HOST + 1; i++) {

@@ -27,8 +27,9 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
 
 /**
- * Tests that {@link PendingChallenges} retries challenges no faster than incoming
- * datagrams are read. The test acts as the timer and the receiving thread.
+ * Tests that {@link PendingChallenges} retries challenges only as fast as the receiving
+ * thread can read the responses. The tests start no threads: they run the timer's tasks
+ * and the receiving thread's retry step themselves.
  */
 class RepeatedChallengesTests {
 
@@ -74,7 +75,7 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void whenNothingIsReadShouldNeitherRetryNorTimeOut() {
+	void whenReceivingThreadIsStalledChallengesShouldNeitherBeRetriedNorTimeOut() {
 		challengeNodes(39);
 		for (int i = 0; i < 5; i++) {
 			advance(ATTEMPT_TIMEOUT);
@@ -84,7 +85,7 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void whenRetriesAreDueShouldSendOnePerRoundAndWakeTheReceiverUntilDone() {
+	void whenSeveralRetriesAreDueShouldSendOneRetryPerWakeUpOfTheReceivingThread() {
 		List<Decoded.Challenge> first = challengeNodes(39);
 		advance(ATTEMPT_TIMEOUT);
 		assertThat(roundsWhileWoken()).isEqualTo(39);
@@ -92,7 +93,7 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void whenResponseIsReadBeforeItsRetryShouldRetryOnlyTheOtherChallenge() {
+	void whenOneOfTwoChallengesIsAnsweredShouldRetryOnlyTheUnansweredChallenge() {
 		List<Decoded.Challenge> first = challengeNodes(2);
 		advance(ATTEMPT_TIMEOUT);
 		assertThat(this.challenges.complete(responseTo(first.get(0)))).isTrue();
@@ -101,14 +102,14 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void whenResponseArrivesInTimeShouldNotWakeTheReceiver() {
+	void whenResponseArrivesBeforeARetryIsDueShouldNotWakeTheReceivingThread() {
 		this.challenges.complete(responseTo(challengeNodes(1).get(0)));
 		advance(ATTEMPT_TIMEOUT);
 		assertThat(this.woken).isFalse();
 	}
 
 	@Test
-	void whenChallengeIsCancelledShouldStopRetryingAndReleaseItsPermit() {
+	void cancelledChallengeShouldNeitherBeRetriedNorCountTowardsThePerHostLimit() {
 		NodeName linked = challengeNodes(PendingChallenges.MAX_PER_HOST).get(0).node();
 		this.sentChallenges.clear();
 		advance(Duration.ofSeconds(1));
@@ -122,7 +123,7 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void whenOneHostHasManyNamesShouldNotDelayOtherHosts() {
+	void whenOneHostHasManyPendingChallengesShouldNotDelayRetriesToOtherHosts() {
 		challengeNodes(PendingChallenges.MAX_PER_HOST);
 		NodeName other = NodeName.of("other@10.0.0.3");
 		InetSocketAddress socket = new InetSocketAddress("10.0.0.3", SOCKET.getPort());
@@ -135,7 +136,7 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void whenReceiverIsTooSlowForAllRetriesShouldStillRetrySomeByMulticast() {
+	void whenReceivingThreadCannotKeepUpWithRetriesShouldStillRetrySomeChallengesByMulticast() {
 		challengeNodes(39);
 		while (this.now < LIFETIME.toNanos()) {
 			advance(ATTEMPT_TIMEOUT);
@@ -146,7 +147,7 @@ class RepeatedChallengesTests {
 
 	@ParameterizedTest
 	@CsvSource({ "-1, 1", "0, 0" })
-	void whenReceiverIsDelayedShouldNotExtendTheChallengeLifetime(int nanosBeyond, int expectedResponses) {
+	void whenReceivingThreadIsDelayedShouldNotExtendTheChallengeLifetime(int nanosBeyond, int expectedResponses) {
 		Decoded.Response response = responseTo(challengeNodes(1).get(0));
 		advance(LIFETIME.plusNanos(nanosBeyond));
 		this.challenges.responseReceived(response, HOST);

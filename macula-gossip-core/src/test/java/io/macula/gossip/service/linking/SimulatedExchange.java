@@ -36,7 +36,10 @@ import io.macula.gossip.transport.Transport;
  */
 final class SimulatedExchange {
 
-	/** After this many intervals, a node forgets a member that nobody reports. */
+	/**
+	 * Number of intervals after which a node forgets a member that is in no other node's
+	 * peer list.
+	 */
 	static final int FORGET_AFTER = 10;
 
 	private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -70,7 +73,8 @@ final class SimulatedExchange {
 	}
 
 	/**
-	 * Start a node and link it to a random existing node, which acts as its seed.
+	 * Start a node and link it to a random existing node, from which it learns the other
+	 * members.
 	 */
 	Node join() {
 		Node node = new Node(NodeName.of("n" + this.random.nextLong(Long.MAX_VALUE) + "@host"));

@@ -42,7 +42,7 @@ class UnlinkableNodesTests {
 	private long announcedAt;
 
 	@Test
-	void whenAuthenticatedNodeCannotLinkShouldWarnOnceAndListTheLatestReason() {
+	void whenAuthenticatedNodeKeepsFailingToLinkShouldKeepOneWarningWithTheLatestReason() {
 		this.nodes.dialled(NODE);
 		advance(45, "timed out", true);
 		advance(100, "TCP port 4711: refused", true);
@@ -60,7 +60,7 @@ class UnlinkableNodesTests {
 	}
 
 	@Test
-	void whenAnAttemptFailsAfterTwentySecondsShouldLogAtOnce() {
+	void whenNodeHasBeenUnlinkableForTwentySecondsShouldLogTheNextFailedAttemptImmediately() {
 		advance(25, "timed out", true);
 		then(this.logger).shouldHaveNoInteractions();
 		this.nodes.failed(NODE, ConnectFailure.of("timed out"));
@@ -69,7 +69,7 @@ class UnlinkableNodesTests {
 	}
 
 	@Test
-	void whenFailureWasAlreadyLoggedElsewhereShouldLogOnlyADifferentFailure() {
+	void whenFailureIsAlreadyLoggedShouldNotLogAgainUntilTheReasonChanges() {
 		this.nodes.warnedElsewhere(NODE, "another cookie");
 		advance(100, "another cookie", true);
 		then(this.logger).shouldHaveNoInteractions();
@@ -78,7 +78,7 @@ class UnlinkableNodesTests {
 	}
 
 	@Test
-	void whenNewNamesKeepFailingShouldRateLimitTheLogButReportOtherFailureKinds() {
+	void whenManyNodesFailToLinkShouldRateLimitTheLogSeparatelyForEachKindOfFailure() {
 		for (int i = 0; i < 300; i++) {
 			this.names.add(NodeName.of("forged-" + i + "@10.0.0.2"));
 			advance(1, "timed out", true);
