@@ -21,7 +21,8 @@ import static org.mockito.Mockito.timeout;
 import static org.mockito.Mockito.verify;
 
 /**
- * Tests for {@link GossipLoop}, with the first scheduled announcement an hour away.
+ * Tests for {@link GossipLoop}. The first regular announcement is scheduled an hour
+ * ahead, so any announcement during a test was requested explicitly.
  */
 class GossipLoopTests {
 

@@ -36,8 +36,8 @@ class LoopTicksTests {
 
 	/**
 	 * A closing application context shuts down its schedulers before it stops its
-	 * services. A normal shutdown therefore rejects a few ticks, which must not be
-	 * reported.
+	 * services. The scheduler therefore rejects a few ticks of the gossip loop during a
+	 * normal shutdown. Those rejections must not be reported as errors.
 	 */
 	@Test
 	void whenSchedulerRejectsTicksBrieflyShouldReportNothing() {
@@ -48,7 +48,7 @@ class LoopTicksTests {
 	}
 
 	@Test
-	void whenSchedulerRejectsTicksForAnIntervalShouldReportIt() {
+	void whenSchedulerRejectsTicksForAWholeIntervalShouldReportTheRejection() {
 		rejectTasks();
 		requestTick();
 		this.now = INTERVAL.toNanos();
@@ -57,7 +57,7 @@ class LoopTicksTests {
 	}
 
 	@Test
-	void whenSchedulerAcceptsATickShouldResetTheRejectionPeriod() {
+	void whenSchedulerAcceptsATickBetweenTwoRejectionsShouldReportNothing() {
 		rejectTasks();
 		requestTick();
 		acceptTasks();

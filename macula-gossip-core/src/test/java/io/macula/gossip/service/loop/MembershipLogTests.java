@@ -15,7 +15,7 @@ class MembershipLogTests {
 	private final MembershipLog log = new MembershipLog("default", 0);
 
 	@Test
-	void whenChangesComeWithinASecondShouldLogTheFirstAtOnceAndBatchTheRest() {
+	void changesWithinASecondOfTheLastLogLineShouldBeBatchedIntoTheNextLine() {
 		assertThat(change(0, "a@h is up")).isEqualTo("Cluster 'default': a@h is up");
 		assertThat(change(1, "b@h is up")).isNull();
 		assertThat(change(999, "c@h is up")).isNull();
