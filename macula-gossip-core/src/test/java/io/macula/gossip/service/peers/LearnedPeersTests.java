@@ -25,13 +25,13 @@ class LearnedPeersTests {
 	private final LearnedPeers peers = new LearnedPeers(3, Duration.ofSeconds(30));
 
 	@Test
-	void whenTooManyPeersAreReportedShouldKeepOnlyUpToTheLimit() {
+	void whenReportedPeersExceedTheLimitShouldIgnoreTheExtraPeers() {
 		this.peers.reported(SEED, IntStream.range(2, 20).mapToObj(LearnedPeersTests::member).toList(), 0);
 		assertThat(targets(0)).hasSize(3);
 	}
 
 	@Test
-	void whenAMemberIsStillReportedShouldKeepIt() {
+	void learnedPeerShouldBeKeptAsLongAsALinkedNodeListsIt() {
 		this.peers.reported(SEED, List.of(member(2)), 0);
 		this.peers.review(List.of(), Set.of(SEED), 60 * MINUTE);
 		assertThat(targets(60 * MINUTE)).containsExactly(member(2).address());
@@ -66,7 +66,7 @@ class LearnedPeersTests {
 	}
 
 	@Test
-	void whenMemberAlreadyGetsAUnicastReplyShouldSkipItForOneRound() {
+	void whenMemberAlreadyGetsAUnicastReplyShouldOmitItFromTheNextAnnouncementOnly() {
 		this.peers.review(List.of(member(2)), Set.of(), 0);
 		this.peers.unicastReceived(member(2).node());
 		assertThat(targets(0)).isEmpty();
@@ -89,7 +89,7 @@ class LearnedPeersTests {
 	}
 
 	@Test
-	void whenAnotherEnvironmentTakesAVanishedMembersAddressShouldStopAnnouncingToIt() {
+	void whenNodeOfAnotherEnvironmentReusesAnUnreachableMembersAddressShouldForgetTheAddress() {
 		LearnedPeers peers = new LearnedPeers(10, Duration.ofSeconds(30));
 		InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 45892);
 		MemberAddress vanished = new MemberAddress(NodeName.of("production@host"), address, 0);

@@ -70,7 +70,7 @@ class PeerSourceTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenSourceReturnsAnInvalidHostShouldReportItWithTheSource() {
+	void whenSourceReturnsAnInvalidHostErrorShouldNameTheHostAndTheSource() {
 		Peers sourced = create(10, named("hosts.txt", () -> List.of("10.0.0.1", "no host")));
 		sourced.refresh();
 		assertThat(sourced.targets(0)).containsExactly(at("10.0.0.1", 45892));
@@ -128,7 +128,7 @@ class PeerSourceTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenSourceIsALambdaShouldUseTheEnclosingClassName() {
+	void whenSourceIsALambdaItsNameShouldContainTheEnclosingClassName() {
 		GossipPeerSource source = () -> List.of();
 		assertThat(source.getName()).isEqualTo("a lambda of PeerSourceTests");
 	}

@@ -24,7 +24,7 @@ class PeersTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenRefreshedShouldResolveAgainAndNotifyOnlyOfTheFirstAddress() {
+	void resolvedCallbackShouldRunWhenAPeerFirstResolvesButNotWhenItsAddressChanges() {
 		this.peers.refresh();
 		int before = this.resolved.get();
 		this.names.put("gossip", List.of("10.0.0.1"));
@@ -32,7 +32,7 @@ class PeersTests extends AbstractPeersTests {
 		assertThat(this.resolved).hasValue(before + 1);
 		this.names.put("gossip", List.of("10.0.0.2"));
 		this.peers.refresh();
-		assertThat(this.resolved).as("only a peer's first address triggers a notification, not a later change")
+		assertThat(this.resolved).as("the callback runs when a peer's name first resolves, but not when its address changes later")
 			.hasValue(before + 1);
 		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.2", 45892), at("10.0.0.9", 7));
 	}
@@ -51,7 +51,7 @@ class PeersTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenPeersNeitherResolveNorRespondShouldReportEachOnce() {
+	void peerThatDoesNotResolveOrDoesNotRespondShouldBeReportedOnlyOnce() {
 		this.peers.refresh();
 		assertThat(this.peers.takeOverdue(0)).isEmpty();
 		assertThat(this.peers.takeOverdue(10 * SECOND)).extracting(GossipPeer::lastError)
@@ -63,7 +63,7 @@ class PeersTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenANameDoesNotResolveInAPodShouldAdviseCheckingTheService() {
+	void whenPeerNameDoesNotResolveInKubernetesShouldAdviseCheckingTheServiceNamespaceAndSelector() {
 		this.peers.setLocalNode((peer) -> false, true);
 		this.peers.refresh();
 		assertThat(this.peers.list().get(0).lastError()).contains("namespace", "selector").doesNotContain("hosts file");
@@ -85,7 +85,7 @@ class PeersTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenThisNodeIsAmongThePeersShouldNotConsiderThemOutdated() {
+	void whenResolvedPeersIncludeThisNodeShouldConsiderTheDnsResultUpToDate() {
 		this.peers.setLocalNode(at("10.0.0.1", 45892)::equals, true);
 		this.peers.refresh();
 		assertThat(this.peers.mayBeOutdated()).isTrue();
@@ -95,7 +95,7 @@ class PeersTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenSendingFailsShouldReportItUntilItSucceeds() {
+	void whenSendingToAPeerFailsShouldReportTheErrorUntilASendSucceeds() {
 		this.names.put("gossip", List.of("10.0.0.1"));
 		this.peers.refresh();
 		this.peers.sent(at("10.0.0.1", 45892), "Network is unreachable");

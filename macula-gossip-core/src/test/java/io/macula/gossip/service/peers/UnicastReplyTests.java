@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for which senders of unicast announcements {@link Peers} replies to.
+ * Tests for how {@link Peers} decides whether to reply to a unicast announcement.
  */
 class UnicastReplyTests extends AbstractPeersTests {
 
 	private final Peers peers = create(10, "gossip", "10.0.0.9:7");
 
 	@Test
-	void whenUnicastIsReceivedShouldAnswerItOnce() {
+	void whenUnicastAnnouncementsArriveShouldReplyOnceToTheirSender() {
 		this.peers.unicastReceived(node(50000), at("10.0.0.3", 50000), 0);
 		this.peers.unicastReceived(node(50000), at("10.0.0.3", 50000), 1);
 		assertThat(this.peers.targets(0)).contains(at("10.0.0.3", 50000));
@@ -37,14 +37,14 @@ class UnicastReplyTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenHostIsAlreadyAPeerShouldAlsoAnswerItsOtherNodes() {
+	void whenConfiguredPeerHostAnnouncesFromADifferentPortShouldAlsoReplyToThatPort() {
 		this.peers.refresh();
 		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 0);
 		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));
 	}
 
 	@Test
-	void whenPeerReceivesAtItsConfiguredPortShouldNotAlsoAnswerIt() {
+	void whenPeerIsReachableAtItsConfiguredPortShouldNotSendItExtraReplies() {
 		this.peers.refresh();
 		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 0);
 		assertThat(this.peers.targets(0)).contains(at("10.0.0.9", 50000));
@@ -60,7 +60,7 @@ class UnicastReplyTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenTwoNodesListEachOtherShouldSendOneAnnouncementEach() {
+	void whenTwoNodesAreEachOthersPeersEachShouldUsuallySendOneAnnouncementPerInterval() {
 		Peers one = create(10, "10.0.0.2:7");
 		Peers other = create(10, "10.0.0.1:7");
 		List<Integer> sent = new ArrayList<>();
@@ -69,18 +69,18 @@ class UnicastReplyTests extends AbstractPeersTests {
 					+ exchange(other, "10.0.0.2", one, "10.0.0.1", second * SECOND));
 		}
 		assertThat(sent.subList(0, 2))
-			.as("extra replies are sent until both nodes have confirmed that they are reachable")
+			.as("the nodes send replies in addition to their announcements until each knows that its announcements arrive")
 			.contains(3);
 		assertThat(sent.subList(3, 50)).containsOnly(2);
-		assertThat(sent.subList(50, 100)).as("the nodes occasionally send extra replies to confirm reachability again")
+		assertThat(sent.subList(50, 100)).as("the nodes occasionally send a reply in addition to their announcements, to confirm that they are still reachable")
 			.contains(3)
 			.allMatch((count) -> count <= 4);
 		assertThat(sent.stream().filter((count) -> count > 2)).hasSizeLessThan(8);
 	}
 
 	/**
-	 * Deliver one round of datagrams from one node to the other, and return their number.
-	 * Each node has port 7 as its configured port and port 9 as its source port.
+	 * Deliver the datagrams that one node sends to the other node in one interval, and
+	 * return how many there were. Each node listens on port 7 and sends from port 9.
 	 */
 	private static int exchange(Peers from, String source, Peers to, String host, long now) {
 		from.refresh();
@@ -98,19 +98,19 @@ class UnicastReplyTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenAnotherNodeTakesOverThePortShouldAnswerThePeerAgain() {
+	void whenSecondNodeTakesOverAPeersPortShouldResumeRepliesToTheFirstNode() {
 		this.peers.refresh();
 		this.peers.answered(node(50000), at("10.0.0.9", 50000), 0);
 		this.peers.answered(node(50001), at("10.0.0.9", 50001), SECOND);
 		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 2 * SECOND);
 		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));
 		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 9 * SECOND);
-		assertThat(this.peers.targets(0)).as("replies stop once the second node on that host has gone silent")
+		assertThat(this.peers.targets(0)).as("replies to the first node stop once the second node, which took over the peer's port, has stopped sending")
 			.containsExactly(at("10.0.0.9", 7));
 	}
 
 	@Test
-	void whenManyUnknownHostsSendUnicastShouldBoundTheTable() {
+	void whenManyUnknownNodesSendUnicastShouldLimitTheNumberOfTrackedSenders() {
 		for (int port = 1; port <= 100; port++) {
 			this.peers.unicastReceived(node(port), at("10.0.0.3", port), port);
 		}
