@@ -105,7 +105,7 @@ class AnnouncementReceiverTests {
 	}
 
 	@Test
-	void whenOwnAnnouncementUnderAnEarlierNameArrivesLateShouldNotDiscoverANode() {
+	void whenOwnAnnouncementFromBeforeARenameArrivesShouldNotDiscoverANode() {
 		receive(this.format.announcement(FORMER_SELF), BY_INTERFACE);
 		receive(this.format.announcement(FORMER_SELF), Origin.OWN);
 		assertThat(members()).isEmpty();
@@ -113,7 +113,7 @@ class AnnouncementReceiverTests {
 	}
 
 	@Test
-	void whenOwnLeaveMessageForAnEarlierNameArrivesShouldNotCountARefusal() {
+	void ownLeaveMessageFromBeforeARenameShouldNotCountAsRefused() {
 		receive(this.format.leave(FORMER_SELF, 0), Origin.OWN);
 		assertThat(count(AnnouncementResult.OWN)).isOne();
 		assertThat(this.refusals.list()).isEmpty();

@@ -24,7 +24,7 @@ class DefaultNodeNamesTests {
 	private final DefaultNodeNames names = new DefaultNodeNames();
 
 	@Test
-	void nameShouldContainApplicationProcessAndAddress() throws Exception {
+	void nameShouldContainApplicationNameProcessIdAndAddress() throws Exception {
 		assertThat(acquire("orders", "192.168.1.17")).hasToString("orders-4711@192.168.1.17");
 	}
 
@@ -55,7 +55,7 @@ class DefaultNodeNamesTests {
 	}
 
 	@Test
-	void whenCharactersAreInvalidShouldReplaceThem() throws Exception {
+	void invalidCharactersInTheApplicationNameShouldBeReplacedWithHyphens() throws Exception {
 		assertThat(acquire("my app|of @all\nthings: \u0141", "10.0.0.1"))
 			.hasToString("my-app-of-all-things--4711@10.0.0.1");
 	}
@@ -68,7 +68,7 @@ class DefaultNodeNamesTests {
 	}
 
 	@Test
-	void whenAddressHasAScopeShouldOmitIt() throws Exception {
+	void nameShouldOmitTheScopeOfAnIpv6Address() throws Exception {
 		InetAddress scoped = Inet6Address.getByAddress(null, InetAddress.getByName("fe80::1").getAddress(), 3);
 		assertThat(this.names.acquire("a", scoped).host()).isEqualTo("fe80:0:0:0:0:0:0:1");
 	}

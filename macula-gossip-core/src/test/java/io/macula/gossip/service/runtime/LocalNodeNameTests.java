@@ -67,18 +67,18 @@ class LocalNodeNameTests {
 	}
 
 	@Test
-	void whenAddressIsReplacedShouldRenameAtOnce() {
+	void whenAddressIsReplacedShouldRenameTheNodeImmediately() {
 		acquireName(ETH0, ETH1);
 		assertThat(outdated(0, ETH0, ETH1)).isFalse();
 		assertThat(outdated(1, at("eth0", "192.168.1.18"), ETH1)).isTrue();
 		assertThat(outdated(1)).isFalse();
 		assertThat(outdated(1, at("eth2", "192.168.1.18")))
-			.as("the name is also outdated if the new address is on another interface")
+			.as("the node name is outdated if its address is gone and a different interface has a new address")
 			.isTrue();
 	}
 
 	@Test
-	void whenInterfaceDisappearsShouldMoveToAnotherAfterAGracePeriod() {
+	void whenInterfaceDisappearsShouldUseTheAddressOfAnotherInterfaceAfterAGracePeriod() {
 		acquireName(ETH0, ETH1);
 		assertThat(outdated(9, ETH0, ETH1)).isFalse();
 		assertThat(outdated(10, ETH1)).isFalse();
@@ -87,7 +87,7 @@ class LocalNodeNameTests {
 		assertThat(outdated(22, ETH1)).isFalse();
 		assertThat(outdated(23, ETH1)).isTrue();
 		assertThat(acquireName(ETH1).host()).isEqualTo("10.0.0.17");
-		assertThat(outdated(24, ETH0, ETH1)).as("the new name is kept when the original interface returns").isFalse();
+		assertThat(outdated(24, ETH0, ETH1)).as("a renamed node keeps its new name when its original network interface comes back").isFalse();
 	}
 
 	@Test
@@ -121,7 +121,7 @@ class LocalNodeNameTests {
 	}
 
 	@Test
-	void whenOnlyAPreviouslyUnusedInterfaceRemainsShouldRenameAfterAGracePeriod() {
+	void whenOnlyAPreviouslyUnusedInterfaceRemainsShouldRenameTheNodeAfterAGracePeriod() {
 		acquireName(ETH0);
 		assertThat(this.name.isOutdated(network(addresses(ETH0, ETH1), ETH0), 0)).isFalse();
 		assertThat(outdated(1, ETH1)).isFalse();

@@ -41,7 +41,7 @@ class NetworkMonitorTests {
 	}
 
 	@Test
-	void whenNetworkIsStableShouldPollRarelyButAtOnceOnWakeUp() throws Exception {
+	void whenNetworkIsStableShouldNotPollBeforeTheIntervalUnlessWokenUp() throws Exception {
 		this.monitor.start();
 		for (int i = 0; i < 3; i++) {
 			this.monitor.wakeUp();
@@ -51,7 +51,7 @@ class NetworkMonitorTests {
 	}
 
 	@Test
-	void whenNetworkIsIncompleteShouldPollOften() throws Exception {
+	void whenNetworkInterfacesAreNotReadyShouldPollFrequently() throws Exception {
 		this.settled = () -> false;
 		this.monitor.start();
 		this.monitor.wakeUp();
@@ -80,7 +80,7 @@ class NetworkMonitorTests {
 		willThrow(new OutOfMemoryError()).given(this.log).error(any(), any());
 		this.monitor.start();
 		this.monitor.wakeUp();
-		assertThat(this.polls.tryAcquire(2, 20, TimeUnit.SECONDS)).as("the monitor polls again after the failure")
+		assertThat(this.polls.tryAcquire(2, 20, TimeUnit.SECONDS)).as("the monitor polls again after both a poll and the error logging have failed")
 			.isTrue();
 		then(this.log).should(atLeastOnce()).error(any(), any(OutOfMemoryError.class));
 	}

@@ -58,13 +58,13 @@ class ReceivingThreadTests {
 		});
 		willAnswer((invocation) -> this.rounds.incrementAndGet()).given(this.receiver).roundEnded();
 		this.thread.start();
-		Awaitility.await("the thread keeps receiving after the failure").until(() -> this.rounds.get() > 1);
+		Awaitility.await("the thread keeps receiving datagrams after receive() has thrown").until(() -> this.rounds.get() > 1);
 		verify(this.receiver).receiveFailed(exception);
 		verify(this.receiver).receiveFailed(error);
 	}
 
 	@Test
-	void whenReportingAFailureAlsoThrowsShouldContinue() throws Exception {
+	void whenReportingAReceiveFailureThrowsShouldKeepReceiving() throws Exception {
 		willThrow(new OutOfMemoryError()).given(this.receiver).receiveFailed(any());
 		given(this.channel.receive(any(), any(), any())).willAnswer((invocation) -> {
 			if (this.rounds.incrementAndGet() == 1) {
@@ -74,11 +74,11 @@ class ReceivingThreadTests {
 			return null;
 		});
 		this.thread.start();
-		Awaitility.await("the thread keeps receiving after the failure").until(() -> this.rounds.get() > 1);
+		Awaitility.await("the thread keeps receiving datagrams after receive() has thrown").until(() -> this.rounds.get() > 1);
 	}
 
 	@Test
-	void whenInterruptedShouldClearTheFlagAndContinue() throws Exception {
+	void whenInterruptedShouldClearTheInterruptFlagAndKeepReceiving() throws Exception {
 		given(this.channel.receive(any(), any(), any())).willAnswer((invocation) -> {
 			if (this.rounds.getAndIncrement() == 0) {
 				Thread.currentThread().interrupt();

@@ -45,7 +45,7 @@ class RunningServiceTests {
 	}
 
 	@Test
-	void whenRenameFailsShouldReportHealthDownAndRetry() {
+	void whenRenamingTheNodeFailsShouldReportHealthDownUntilARetrySucceeds() {
 		((ThreadPoolTaskScheduler) this.settings.collaborators().taskScheduler()).initialize();
 		this.service.start();
 		this.broken.set(true);
@@ -66,7 +66,7 @@ class RunningServiceTests {
 	}
 
 	@Test
-	void whenStopFailsShouldCloseEverythingElseBeforeThrowing() throws Exception {
+	void whenStopThrowsShouldStillReleaseTheUdpPort() throws Exception {
 		((ThreadPoolTaskScheduler) this.settings.collaborators().taskScheduler()).initialize();
 		this.service.start();
 		this.broken.set(true);

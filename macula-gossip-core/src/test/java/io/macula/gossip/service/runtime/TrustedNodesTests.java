@@ -21,7 +21,7 @@ class TrustedNodesTests {
 
 	@ParameterizedTest
 	@CsvSource({ "orders-0.gossip.default.svc.cluster.local,10.244.0.40", "10.0.0.7,10.0.0.7", "127.0.0.1,127.0.0.1" })
-	void localNodeShouldHaveTheAddressInItsNameOrElseOfItsInterface(String host, String expected) {
+	void localNodeAddressShouldComeFromTheNodeNameOrFallBackToTheInterfaceAddress(String host, String expected) {
 		NodeName self = NodeName.of("orders@" + host);
 		GossipSettings settings = TestSettings.of("230.1.1.251", self);
 		TrustedNodes nodes = new TrustedNodes(settings, self, new LocalState(settings), LogFactory.getLog(getClass()));
