@@ -43,22 +43,23 @@ class DistinctClustersTests {
 	}
 
 	@Test
-	void whenTwoClustersShareGroupPortAndAnAcceptedSecretShouldFail() {
+	void whenClustersOnTheSameGroupAndPortAcceptTheSameSecretShouldFail() {
 		add("first", (builder) -> builder.secret("old"));
 		add("second", (builder) -> builder.cluster("audit").secret("new").acceptedSecrets(List.of("old")));
-		// Each secret derives its own cookie, so both clusters accept the one for "old"
+		// The clusters conflict because both accept the cookie that is derived from the
+		// secret "old"
 		assertRefused("port: ", "'default' and 'audit'", "230.1.1.251", "45892");
 	}
 
 	@Test
-	void whenOpenAndKeyedClustersShareAPortInHeartbeatModeShouldFail() {
+	void whenClustersWithAndWithoutASecretShareAPortInHeartbeatModeShouldFail() {
 		add("first", (builder) -> builder.connectionMode(ConnectionMode.HEARTBEAT));
 		add("second", (builder) -> builder.connectionMode(ConnectionMode.HEARTBEAT).cluster("audit").secret("s"));
 		assertRefused("port: ", "'default' and 'audit'", "230.1.1.251", "45892");
 	}
 
 	@Test
-	void whenKeysPortsGroupsProtocolsOrInterfacesDifferShouldAccept() {
+	void clustersThatDifferInSecretPortGroupProtocolOrInterfacesShouldBeAccepted() {
 		add("first", (builder) -> builder.secret("one").interfaces(List.of("10.0.0.1")));
 		add("key", (builder) -> builder.cluster("key").secret("two"));
 		add("port", (builder) -> builder.cluster("port").secret("one").port(1));
@@ -71,7 +72,7 @@ class DistinctClustersTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void whenClusterWithPeersSharesItsPortShouldWarn(CapturedOutput output) {
+	void whenClusterWithUnicastPeersSharesItsPortWithAnotherClusterShouldWarn(CapturedOutput output) {
 		add("first", (builder) -> builder.secret("one").peers(List.of("10.0.0.1")));
 		add("second", (builder) -> builder.cluster("audit").secret("two"));
 		assertThatNoException().isThrownBy(() -> DistinctClusters.check(this.services));
@@ -101,7 +102,7 @@ class DistinctClustersTests {
 	}
 
 	@Test
-	void whenInHeartbeatModeShouldAcceptTheSameNodeName() {
+	void whenTwoClustersUseHeartbeatModeShouldAllowTheSameNodeNameInBoth() {
 		add("first", (builder) -> builder.connectionMode(ConnectionMode.HEARTBEAT).nodeName("a@10.0.0.1"));
 		add("second",
 				(builder) -> builder.connectionMode(ConnectionMode.HEARTBEAT)
@@ -112,14 +113,14 @@ class DistinctClustersTests {
 	}
 
 	@Test
-	void whenOpenAndKeyedClustersShareAPortWithLinksShouldAccept() {
+	void clustersWithAndWithoutASecretShouldBeAllowedToShareAPortInDistributionMode() {
 		add("first", (builder) -> builder);
 		add("second", (builder) -> builder.cluster("audit").secret("s"));
 		assertThatNoException().isThrownBy(() -> DistinctClusters.check(this.services));
 	}
 
 	@Test
-	void whenServicesAreCustomImplementationsShouldNotCheckThem() {
+	void customServiceImplementationsShouldNotBeCheckedForConflicts() {
 		this.services.put("first", mock());
 		this.services.put("second", mock());
 		assertThatNoException().isThrownBy(() -> DistinctClusters.check(this.services));

@@ -27,7 +27,7 @@ class GossipClusterBuilderTests {
 	private final GossipClusterBuilder builder = new GossipClusterBuilder(mock(TaskScheduler.class));
 
 	@Test
-	void defaultsShouldMatchMacula() {
+	void whenNothingIsConfiguredShouldUseTheDefaultClusterNameGroupAndPort() {
 		GossipClusterService service = this.builder.build();
 		assertThat(service.getCluster()).isEqualTo("default");
 		assertThat(service.isRunning()).isFalse();
@@ -47,13 +47,13 @@ class GossipClusterBuilderTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "ff15::6d61:6375", "ff02::251%eth7", "255.255.255.255" })
-	void whenGroupIsIpv4Ipv6OrBroadcastShouldAccept(String addr) {
+	void ipv6MulticastOrIpv4BroadcastAddressShouldBeAcceptedAsTheGroup(String addr) {
 		assertThat(this.builder.addr(addr).build().getStatus().group().getAddress())
 			.isEqualTo(IpLiteral.parse(addr.replace("%eth7", "")));
 	}
 
 	@Test
-	void whenNodesCanJoinWithoutAPrivateKeyShouldReportTheClusterAsOpen() {
+	void whenNodesCanJoinWithoutASecretOrPrivateCookieShouldReportTheClusterAsOpen() {
 		assertThat(isOpen((builder) -> builder)).isTrue();
 		assertThat(isOpen((builder) -> builder.secret("s"))).isFalse();
 		assertThat(isOpen((builder) -> builder.links((links) -> links.setCookie("cookie")))).isFalse();
@@ -131,7 +131,7 @@ class GossipClusterBuilderTests {
 	}
 
 	@Test
-	void whenAcceptedSecretsAreSetWithoutASecretShouldFailUnlessLinksHaveACookie() {
+	void acceptedSecretsShouldRequireAPrimarySecretOrALinkCookie() {
 		UnaryOperator<GossipClusterBuilder> withoutSecret = (builder) -> builder.acceptedSecrets(List.of("new"));
 		UnaryOperator<GossipClusterBuilder> cookie = (builder) -> withoutSecret.apply(builder)
 			.links((links) -> links.setCookie("cookie"));

@@ -75,7 +75,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void whenNodeJoinsShouldAnswerItBeforeTheNextInterval() {
+	void whenNodeJoinsShouldReplyToItsAnnouncementWithoutWaitingForTheNextInterval() {
 		Duration hour = Duration.ofHours(1);
 		GossipClusterService slow = this.cluster.node("slow@127.0.0.1", (builder) -> builder.interval(hour));
 		GossipClusterService newcomer = this.cluster.node("newcomer@127.0.0.1", (builder) -> builder.interval(hour));
@@ -86,7 +86,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void whenServiceIsASpyShouldUseTheSpyAsEventSource() {
+	void whenServiceIsAMockitoSpyShouldUseTheSpyAsEventSource() {
 		CopyOnWriteArrayList<Object> sources = new CopyOnWriteArrayList<>();
 		GossipClusterService spy = spy(this.cluster.node("spied@127.0.0.1",
 				(builder) -> builder.listener(GossipListener.of((event) -> sources.add(event.getSource())))));
@@ -102,7 +102,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void whenStoppedShouldNotifyOtherNodesAtOnceAndRejoinOnStart() {
+	void whenNodeIsRestartedOtherNodesShouldSeeItLeaveAndRejoin() {
 		this.a.start();
 		this.b.start();
 		await().until(() -> this.a.getConnected().contains(B));
@@ -169,7 +169,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void whenSecretIsSetShouldDiscoverOnlyNodesThatHaveIt() {
+	void whenSecretIsSetShouldDiscoverOnlyNodesWithTheSameSecret() {
 		GossipClusterService member = this.cluster.node("member@127.0.0.1", (builder) -> builder.secret("right"));
 		GossipClusterService sameSecret = this.cluster.node("friend@127.0.0.1", (builder) -> builder.secret("right"));
 		GossipClusterService wrongSecret = this.cluster.node("stranger@127.0.0.1",
@@ -184,7 +184,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void whenTwoNodesShareANameShouldWarnBothAndReportNeitherDown() {
+	void whenTwoNodesShareANameBothShouldReportTheConflictAndStayUp() {
 		GossipClusterService twin = this.cluster.node("a@127.0.0.1");
 		TestCluster.Recorder witnessed = new TestCluster.Recorder();
 		this.cluster.node("witness@127.0.0.1", (builder) -> builder.listener(witnessed)).start();
@@ -200,7 +200,7 @@ class GossipClusterServiceTests {
 				.asString()
 				.contains("also announced from 127.0.0.1", "macula.gossip.node-name");
 			assertThat(service.getStatus().problems())
-				.as("a name conflict is not a health problem, because any host can forge one")
+				.as("a name conflict is not a health problem, because any host can forge a conflicting announcement")
 				.isEmpty();
 		}
 	}
@@ -272,7 +272,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void whenLeaveMessageHasTheWrongTimestampShouldRefuseIt() throws Exception {
+	void whenSendersClockIsFiveMinutesAheadShouldRefuseItsLeaveMessage() throws Exception {
 		Clock ahead = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(5));
 		GossipClusterService skewed = this.cluster.node("skewed@127.0.0.1", (builder) -> builder.clock(ahead));
 		this.a.start();

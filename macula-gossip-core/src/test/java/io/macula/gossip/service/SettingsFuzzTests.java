@@ -36,8 +36,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SettingsFuzzTests {
 
 	/**
-	 * The allocation limit is generous, because settings are short and trusted. With the
-	 * fuzzer's instrumentation of regular expressions, 15 bytes of input allocate 109 KB.
+	 * Limits the memory that parsing a setting may allocate. The limit is high because
+	 * the fuzzer's instrumentation of regular expressions allocates 109 KB for 15 bytes
+	 * of input. A high limit is safe, because settings are short and trusted.
 	 */
 	private static final ParserCost COST = new ParserCost(SettingsFuzzTests.class, 8192);
 
