@@ -46,7 +46,7 @@ class ApplicationSettingsTests {
 	}
 
 	@Test
-	void whenTheClusterTagIsRenamedShouldKeepTheApplicationsClusterTag() {
+	void whenGossipClusterTagIsRenamedMetersShouldKeepTheApplicationsOwnClusterTag() {
 		MeterRegistry meters = this.applications
 			.start("orders", Application.class, "management.metrics.tags.cluster=prod-eu")
 			.getBean(MeterRegistry.class);

@@ -70,12 +70,13 @@ final class Applications extends LoopbackApplications {
 	}
 
 	/**
-	 * Wait until ten calls to {@code orders} are answered by exactly these instances.
+	 * Wait until ten calls to the {@code orders} service are answered by exactly the
+	 * instances with the given labels.
 	 */
 	static void awaitAnswersFrom(ConfigurableApplicationContext caller, String... labels) {
 		RestClient client = caller.getBean(RestClient.Builder.class).build();
-		// The timeout is shorter than LoadBalancer's cache expiry of 35 s. Each poll
-		// sends ten requests.
+		// Time out before LoadBalancer's cache expires (35 s), so that a stale cache
+		// fails the test. Poll slowly, because each poll sends ten requests.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.pollInterval(Duration.ofMillis(100))

@@ -99,7 +99,7 @@ class ClientLibraryTests {
 	}
 
 	@Test
-	void whenReadinessChangesGatewayShouldUpdateItsRoutes() {
+	void whenInstanceReadinessChangesGatewayShouldUpdateItsRoutes() {
 		try (ConfigurableApplicationContext gateway = applications.start("gateway", Gateway.class,
 				"spring.main.web-application-type=reactive", "spring.cloud.gateway.server.webflux.enabled=true",
 				"spring.cloud.gateway.server.webflux.discovery.locator.enabled=true")) {
@@ -117,7 +117,7 @@ class ClientLibraryTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { SlowGateway.class, OwnDefinitionsGateway.class, OwnRoutesGateway.class })
-	void whenAnOlderRouteRefreshEndsLastShouldStillRoute(Class<?> application) {
+	void whenRouteRefreshesFinishOutOfOrderGatewayShouldStillRouteToTheInstance(Class<?> application) {
 		try (ConfigurableApplicationContext gateway = applications.start("gateway", application,
 				"spring.main.web-application-type=reactive", "spring.cloud.gateway.server.webflux.enabled=true",
 				"spring.cloud.gateway.server.webflux.discovery.locator.enabled=" + (application == SlowGateway.class));
@@ -130,7 +130,7 @@ class ClientLibraryTests {
 			gateway.publishEvent(new RefreshRoutesEvent(this));
 			AvailabilityChangeEvent.publish(stock, ReadinessState.ACCEPTING_TRAFFIC);
 			awaitResponse(gateway, "/stock/label", "200");
-			assertThat(older.getNumberOfDependents()).as("route refreshes that are still blocked").isOne();
+			assertThat(older.getNumberOfDependents()).as("number of route refreshes that the test is still blocking").isOne();
 			older.complete(null);
 			awaitResponse(gateway, "/stock/label", "200");
 		}
@@ -138,7 +138,7 @@ class ClientLibraryTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { CountingGateway.class, BuilderGateway.class })
-	void whenAGatewayHasOnlyStaticRoutesShouldRebuildThemOnceForAJoin(Class<?> application) {
+	void gatewayWithOnlyStaticRoutesShouldNotGetRepeatedHeartbeatEventsAfterAnInstanceJoins(Class<?> application) {
 		try (ConfigurableApplicationContext gateway = applications.start("gateway", application,
 				"spring.main.web-application-type=reactive", "spring.cloud.gateway.server.webflux.enabled=true",
 				"spring.cloud.gateway.server.webflux.routes[0].uri=lb://stock",
@@ -146,7 +146,8 @@ class ClientLibraryTests {
 				ConfigurableApplicationContext stock = applications.start("stock", OrdersApplication.class)) {
 			awaitResponse(gateway, "/label", "200");
 			AtomicInteger heartbeats = gateway.getBean(CountingGateway.class).heartbeats;
-			// The heartbeat event for the join may not have been published yet
+			// Allow one more HeartbeatEvent, because the event for the new "stock"
+			// instance may not have been published yet
 			int limit = heartbeats.get() + 1;
 			Awaitility.await()
 				.during(Duration.ofSeconds(6))
@@ -156,7 +157,7 @@ class ClientLibraryTests {
 	}
 
 	@Test
-	void whenAnotherApplicationHasAnOddNameOrMetadataShouldStillRoute() {
+	void whenAnApplicationHasAnUnusualNameOrMetadataClientsShouldStillReachServices() {
 		try (ConfigurableApplicationContext spaced = applications.start("My Orders", OrdersApplication.class,
 				"label=spaced", "macula.gossip.metadata.cors=yes", "macula.gossip.metadata.response-timeout=soon",
 				"macula.gossip.metadata.weight=heavy");
@@ -191,7 +192,8 @@ class ClientLibraryTests {
 	}
 
 	/**
-	 * Return the health URLs of a service's instances that the server found to be up.
+	 * Return the health URLs of a service's instances that Spring Boot Admin reports as
+	 * up.
 	 */
 	private static List<String> healthUrls(ConfigurableApplicationContext admin, String service) {
 		return JsonPath.read(get(admin, "/instances").substring("200 ".length()),
@@ -200,8 +202,9 @@ class ClientLibraryTests {
 	}
 
 	private static void awaitResponse(ConfigurableApplicationContext server, String path, String start) {
-		// The timeout is shorter than the last heartbeat repeat (30 s) and LoadBalancer's
-		// cache expiry (35 s). The first poll waits for a refresh that is in progress.
+		// Time out before the last repeated HeartbeatEvent (30 s) or LoadBalancer's cache
+		// expiry (35 s) could fix stale routes. Poll slowly, so that a route refresh in
+		// progress can finish first.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.pollInterval(Duration.ofMillis(100))
@@ -283,8 +286,9 @@ class ClientLibraryTests {
 		private final AtomicReference<Mono<Route>> nextRefresh = new AtomicReference<>(Mono.empty());
 
 		/**
-		 * Uses one of Gateway's own locator classes, because a custom class would turn on
-		 * repeated heartbeat events by itself.
+		 * Return a locator that lets a test delay the next route refresh. It is one of
+		 * Gateway's own classes, because the starter repeats each HeartbeatEvent when it
+		 * finds a custom locator class.
 		 */
 		@Bean
 		RouteLocator slowRoutes() {

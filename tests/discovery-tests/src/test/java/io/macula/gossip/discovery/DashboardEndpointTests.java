@@ -40,7 +40,7 @@ class DashboardEndpointTests {
 	}
 
 	@Test
-	void whenNotExposedShouldNotBeServed() {
+	void whenDashboardEndpointIsNotExposedShouldReturnNotFound() {
 		int port = Applications.port(this.applications.start("orders", OrdersApplication.class));
 		assertThat(Applications.get(port, "/actuator/gossipdashboard")).startsWith("404");
 	}
@@ -60,7 +60,7 @@ class DashboardEndpointTests {
 	}
 
 	@Test
-	void whenSecuredShouldServeOnlySignedInUsers() {
+	void whenSpringSecurityIsEnabledShouldServeDashboardOnlyToAuthenticatedUsers() {
 		int port = Applications
 			.port(this.applications.start("orders", Secured.class, EXPOSED, "spring.application.version=1.2.3"));
 		assertThat(Applications.get(port, "/actuator/gossipdashboard/data")).startsWith("401");

@@ -72,7 +72,7 @@ class DiscoveryClientTests {
 	private int port;
 
 	@Test
-	void whenLocalNodeIsReadyShouldListItIgnoringNameCase(@Autowired Registration registration) {
+	void getInstancesShouldFindTheLocalInstanceByCaseInsensitiveServiceName(@Autowired Registration registration) {
 		assertThat(this.discovery.getInstances("SHOP")).singleElement().satisfies((instance) -> {
 			assertThat(instance.getInstanceId()).isEqualTo(this.cluster.getNodeName().value());
 			assertThat(instance.getServiceId()).isEqualTo("Shop");
@@ -104,13 +104,13 @@ class DiscoveryClientTests {
 	}
 
 	@Test
-	void whenNothingChangesShouldReturnTheSameList() {
+	void whenInstancesAreUnchangedGetInstancesShouldReturnTheSameListObject() {
 		this.network.addInstance("orders", FIRST);
 		assertThat(this.discovery.getInstances("orders")).hasSize(1).isSameAs(this.discovery.getInstances("orders"));
 	}
 
 	@Test
-	void whenInstancesChangeLoadBalancerShouldSeeItAtOnce() {
+	void whenInstancesChangeLoadBalancerShouldUseTheNewInstancesImmediately() {
 		assertThat(this.loadBalancer.choose("orders")).isNull();
 		GossipTestNode first = this.network.addInstance("orders", FIRST);
 		assertThat(this.loadBalancer.choose("orders").getUri()).isEqualTo(FIRST);
@@ -122,7 +122,7 @@ class DiscoveryClientTests {
 	}
 
 	@Test
-	void whenServiceComesFromAnotherDiscoveryClientShouldStillCacheIt(@Autowired ApplicationContext context) {
+	void whenServiceComesFromANonGossipDiscoveryClientLoadBalancerShouldStillCacheItsInstances(@Autowired ApplicationContext context) {
 		LoadBalancerCacheManager caches = context.getBean(LoadBalancerCacheManager.class);
 		assertThat(this.loadBalancer.choose("billing").getPort()).isEqualTo(7000);
 		assertThat(caches.getCache(CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME).get("billing"))
@@ -151,7 +151,7 @@ class DiscoveryClientTests {
 			management.context-path | //elsewhere.invalid
 			health.path             | ../shutdown
 			""")
-	void whenMetadataIsInvalidShouldLeaveOnlyThatInstanceOut(String key, String value, CapturedOutput output) {
+	void whenAnInstanceHasInvalidMetadataShouldExcludeOnlyThatInstanceFromDiscovery(String key, String value, CapturedOutput output) {
 		this.network.addInstance("orders", FIRST);
 		Map<String, String> metadata = new HashMap<>(Map.of("http.port", "7003"));
 		metadata.put(key, value);
@@ -162,14 +162,14 @@ class DiscoveryClientTests {
 	}
 
 	@Test
-	void whenInstancesChangeShouldPublishHeartbeatsWithNewValues(@Autowired Shop shop) {
+	void eachInstanceChangeShouldPublishAHeartbeatEventWithANewValue(@Autowired Shop shop) {
 		int before = shop.heartbeats.size();
 		this.network.addInstance("orders", FIRST).setReady(false);
 		assertThat(shop.heartbeats).hasSize(before + 2).doesNotHaveDuplicates();
 	}
 
 	@Test
-	void whenRegisteredShouldReportDiscoveryHealth(@Autowired HealthEndpoint health) {
+	void discoveryClientHealthIndicatorsShouldReportUp(@Autowired HealthEndpoint health) {
 		assertThat(health.healthForPath("discoveryComposite", "discoveryClient").getStatus()).isEqualTo(Status.UP);
 		assertThat(health.healthForPath("reactiveDiscoveryClients", "Gossip Reactive Discovery Client").getStatus())
 			.isEqualTo(Status.UP);

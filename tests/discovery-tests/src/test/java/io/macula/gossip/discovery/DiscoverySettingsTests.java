@@ -50,7 +50,7 @@ class DiscoverySettingsTests {
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "spring.cloud.discovery.enabled", "macula.gossip.discovery.enabled", "macula.gossip.enabled" })
-	void whenTurnedOffShouldAddNoDiscoveryBeans(String property) {
+	void whenDiscoveryIsDisabledShouldCreateNoDiscoveryBeans(String property) {
 		ConfigurableApplicationContext context = this.applications.start("orders", OrdersApplication.class,
 				property + "=false", "spring.main.web-application-type=none");
 		assertThat(context.getBeansOfType(GossipDiscoveryClient.class)).isEmpty();
@@ -60,7 +60,7 @@ class DiscoverySettingsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "discovery.host, http://orders", "discovery.port, 70000", "drain.timeout, -1s" })
-	void whenValueIsInvalidShouldNameTheProperty(String property, String value) {
+	void whenPropertyValueIsInvalidStartUpErrorShouldNameTheProperty(String property, String value) {
 		assertThatException()
 			.isThrownBy(() -> this.applications.start("orders", OrdersApplication.class,
 					"macula.gossip." + property + "=" + value, "spring.main.web-application-type=none"))
@@ -71,7 +71,7 @@ class DiscoverySettingsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "label=default order, eureka-instance.invalid", "macula.gossip.discovery.order=-1, 127.0.0.1" })
-	void whenEurekaAlsoListsTheServiceShouldUseTheClientThatIsOrderedFirst(String property, String host)
+	void whenEurekaAndGossipBothListAServiceShouldUseTheDiscoveryClientOrderedFirst(String property, String host)
 			throws IOException {
 		HttpServer eureka = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		eureka.createContext("/", DiscoverySettingsTests::sendRegistry);

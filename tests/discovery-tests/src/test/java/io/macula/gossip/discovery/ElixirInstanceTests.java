@@ -60,7 +60,8 @@ class ElixirInstanceTests {
 				RestClient client = caller.getBean(RestClient.Builder.class).build();
 				assertThat(client.get().uri("http://prices/").retrieve().body(String.class)).isEqualTo("Elixir");
 			}
-			// Shorter than the 30 s after which a down node is forgotten
+			// The instance must disappear because its node is down, so time out before
+			// down nodes are forgotten anyway (30 s)
 			Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> discovery.getInstances("prices").isEmpty());
 		}
 	}

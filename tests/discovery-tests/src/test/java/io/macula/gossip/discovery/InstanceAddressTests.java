@@ -57,7 +57,7 @@ class InstanceAddressTests {
 
 	@ParameterizedTest
 	@CsvSource({ "ip:127.0.0.1, '', true", "dns:localhost, '', false", "dns:localhost, localhost, true" })
-	void whenServerHasSslAndPathsShouldBeCallableIfItsCertificateNamesThePublishedHost(String names, String host,
+	void httpsInstanceShouldBeCallableOnlyIfItsCertificateMatchesThePublishedHost(String names, String host,
 			boolean callable, @TempDir Path directory) {
 		Path keyStore = directory.resolve("server.p12");
 		ChildProcess.Result keytool = ChildProcess.run(List.of(
@@ -91,7 +91,7 @@ class InstanceAddressTests {
 	}
 
 	@Test
-	void whenManagementHasItsOwnPortShouldPublishIt() {
+	void whenManagementServerHasItsOwnPortShouldPublishThatPortInTheMetadata() {
 		try (ConfigurableApplicationContext server = applications.start("managed", OrdersApplication.class,
 				"server.servlet.context-path=/shop", "management.server.port=0", "management.server.address=127.0.0.1",
 				"management.server.base-path=/admin")) {
@@ -104,18 +104,18 @@ class InstanceAddressTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void whenServerListensOnAnotherAddressShouldBeReachedThere() {
+	void whenWebServerAddressDiffersFromTheNodeAddressShouldPublishTheWebServerAddress() {
 		assertReachedAt("alias", "127.0.0.52", "127.0.0.52");
 	}
 
 	@Test
 	@Requires(Ipv6.class)
-	void whenServerListensOnIpv6ShouldBeReachedThere() {
+	void whenWebServerListensOnIpv6ShouldBeReachableThroughDiscovery() {
 		assertReachedAt("six", "::1", "[::1]");
 	}
 
 	@Test
-	void whenHostAndPortAreConfiguredShouldPublishThose() {
+	void whenDiscoveryHostAndPortAreConfiguredShouldPublishTheConfiguredValues() {
 		try (ConfigurableApplicationContext server = applications.start("mapped", OrdersApplication.class,
 				"macula.gossip.discovery.host=mapped.invalid", "macula.gossip.discovery.port=18080")) {
 			assertThat(healthUrl(instance("mapped"))).isEqualTo("http://mapped.invalid:18080/actuator/health");

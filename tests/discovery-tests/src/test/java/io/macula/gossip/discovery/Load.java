@@ -52,13 +52,14 @@ final class Load implements AutoCloseable {
 	}
 
 	/**
-	 * Wait for 100 consecutive new calls in which exactly these instances responded.
+	 * Wait for 100 consecutive new calls that are answered by exactly the instances with
+	 * the given labels.
 	 */
 	void awaitAnswersOnlyFrom(String... labels) {
 		int start = outcomes().size();
 		Awaitility.await().atMost(1, TimeUnit.MINUTES).untilAsserted(() -> {
 			List<String> all = outcomes();
-			assertThat(all.size() - start).as("calls made since the wait began").isGreaterThanOrEqualTo(WINDOW);
+			assertThat(all.size() - start).as("number of HTTP calls made while waiting for the expected instances to respond").isGreaterThanOrEqualTo(WINDOW);
 			assertThat(Set.copyOf(all.subList(all.size() - WINDOW, all.size()))).containsExactlyInAnyOrder(labels);
 		});
 	}

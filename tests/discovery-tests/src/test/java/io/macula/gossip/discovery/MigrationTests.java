@@ -59,7 +59,7 @@ class MigrationTests {
 	}
 
 	@Test
-	void whenInstancesHaveZonesAndHintsShouldRouteByThem() {
+	void loadBalancerShouldChooseInstancesByTheirZoneOrHintMetadata() {
 		this.applications.start("orders", OrdersApplication.class, "label=a", "macula.gossip.metadata.zone=a");
 		this.applications.start("orders", OrdersApplication.class, "label=b", "macula.gossip.metadata.zone=b",
 				"macula.gossip.metadata.hint=canary");
@@ -81,7 +81,7 @@ class MigrationTests {
 	}
 
 	@Test
-	void whenNoApplicationHasTheExactNameShouldMatchAnUnderscoreAsAHyphen(CapturedOutput output) {
+	void lookUpWithAHyphenShouldMatchANameWithAnUnderscoreOnlyIfThereIsNoExactMatch(CapturedOutput output) {
 		DiscoveryClient client = this.applications
 			.start("order_service", OrdersApplication.class, "spring.cloud.consul.discovery.service-name=order.service",
 					"eureka.instance.appname=ORDER-SERVICE")
@@ -93,7 +93,7 @@ class MigrationTests {
 	}
 
 	@Test
-	void whenEurekaOrConsulHasAnotherServiceNameShouldWarn(CapturedOutput output) {
+	void whenEurekaOrConsulServiceNameDiffersFromTheApplicationNameShouldWarn(CapturedOutput output) {
 		this.applications.start("orders", OrdersApplication.class, "spring.cloud.consul.discovery.serviceName=shop",
 				"eureka.instance.appname=store");
 		assertThat(output.getOut()).contains("as 'shop' (spring.cloud.consul", "as 'store' (eureka.instance.appname)");
@@ -106,7 +106,7 @@ class MigrationTests {
 	}
 
 	@Test
-	void whenTheRegistrationIsChangedShouldPublishItAndMaskCredentials() {
+	void metadataAddedToTheRegistrationShouldReachOtherNodesWithCredentialsMaskedInEndpoints() {
 		ConfigurableApplicationContext admin = this.applications.start("admin", OrdersApplication.class,
 				"management.endpoints.web.exposure.include=gossip,gossipdashboard");
 		int port = Loopback.freePort();
@@ -128,7 +128,7 @@ class MigrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "blocking", "reactive" })
-	void whenABeanCallsAServiceInItsConstructorShouldStartTheNodeAndWait(String client) {
+	void whenABeanCallsAServiceFromItsConstructorTheCallShouldSucceed(String client) {
 		ConfigurableApplicationContext orders = this.applications.start("orders", Orders.class);
 		int port = Loopback.freePort();
 		ConfigurableApplicationContext caller = this.applications.start("caller", EarlyCaller.class,
@@ -155,7 +155,7 @@ class MigrationTests {
 	}
 
 	@Test
-	void whenDeployedAsAWarShouldPublishContextPathOrAskForThePortProperty(@TempDir Path directory,
+	void warDeploymentShouldBeDiscoverableWithAConfiguredPortAndAskForAPortOtherwise(@TempDir Path directory,
 			CapturedOutput output) throws Exception {
 		DiscoveryClient discovery = this.applications.start("caller", Caller.class).getBean(DiscoveryClient.class);
 		int port = Loopback.freePort();
@@ -206,7 +206,7 @@ class MigrationTests {
 	}
 
 	/**
-	 * The recipe in {@code docs/migration.md}.
+	 * The configuration for hint-based load balancing from {@code docs/migration.md}.
 	 */
 	static class Hints {
 

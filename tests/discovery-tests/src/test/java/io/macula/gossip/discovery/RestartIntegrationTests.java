@@ -60,7 +60,7 @@ class RestartIntegrationTests {
 	}
 
 	@Test
-	void whenInstanceWarmsUpFreezesAndIsKilledShouldRouteAroundIt() throws Exception {
+	void instanceShouldGetNoRequestsWhileWarmingUpOrFrozenOrAfterBeingKilled() throws Exception {
 		this.applications.launchOrders("steady");
 		ChildProcess other = this.applications.launchOrders("other", "--warm-up");
 		GossipClusterService cluster = this.caller.getBean(GossipClusterService.class);
@@ -73,7 +73,7 @@ class RestartIntegrationTests {
 			load.awaitAnswersOnlyFrom("steady", "other");
 
 			other.signal("STOP");
-			assertThat(cluster.drain(Duration.ofMillis(200))).as("a frozen node cannot acknowledge the drain")
+			assertThat(cluster.drain(Duration.ofMillis(200))).as("drain() returns false if a frozen node does not acknowledge it within the timeout")
 				.isFalse();
 			load.awaitAnswersOnlyFrom("steady");
 			other.signal("CONT");

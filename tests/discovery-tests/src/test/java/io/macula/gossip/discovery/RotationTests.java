@@ -50,7 +50,7 @@ class RotationTests {
 	@ValueSource(
 			strings = { "spring.cloud.service-registry.auto-registration.enabled", "macula.gossip.discovery.register" })
 	@SuppressWarnings("unchecked")
-	void whenRegistrationIsOffShouldCallOthersAndGetNoRequest(String property) {
+	void unregisteredInstanceShouldCallServicesButReceiveNoRequests(String property) {
 		try (ConfigurableApplicationContext laptop = start(Laptop.class, property + "=false")) {
 			Applications.awaitAnswersFrom(caller, "steady");
 			Applications.awaitAnswersFrom(laptop, "steady");
@@ -62,7 +62,7 @@ class RotationTests {
 	}
 
 	@Test
-	void whenPausedOrOutOfServiceShouldGetNoRequestUntilPutBack() {
+	void pausedOrOutOfServiceInstanceShouldReceiveNoRequestsUntilItIsReactivated() {
 		try (ConfigurableApplicationContext instance = start(OrdersApplication.class,
 				"management.endpoints.web.exposure.include=*", "management.endpoint.restart.access=unrestricted",
 				"management.endpoint.pause.access=unrestricted", "management.endpoint.resume.access=unrestricted",
@@ -85,7 +85,7 @@ class RotationTests {
 	}
 
 	@Test
-	void whenTheHealthGroupIsDownShouldGetNoRequestUntilItRecovers() {
+	void instanceShouldReceiveNoRequestsWhileItsHealthGroupIsDown() {
 		try (ConfigurableApplicationContext instance = start(WithDatabase.class,
 				"macula.gossip.discovery.health-group=readiness", "macula.gossip.discovery.health-interval=100ms",
 				"management.endpoint.health.group.readiness.include=readinessState,database")) {
@@ -98,7 +98,7 @@ class RotationTests {
 	}
 
 	@Test
-	void whenRegistrationIsOffOnlyAnExplicitUpStatusShouldPutTheInstanceInRotation() {
+	void unregisteredInstanceShouldReceiveRequestsOnlyAfterItsStatusIsExplicitlySetToUp() {
 		try (ConfigurableApplicationContext green = start(WithDatabase.class, "macula.gossip.discovery.register=false",
 				"management.endpoints.web.exposure.include=*", "management.endpoints.access.default=unrestricted",
 				"macula.gossip.discovery.health-group=readiness", "macula.gossip.discovery.health-interval=100ms",
@@ -119,7 +119,7 @@ class RotationTests {
 	}
 
 	@Test
-	void whenTheHealthGroupDoesNotExistShouldNameTheProperty() {
+	void whenHealthGroupDoesNotExistStartUpErrorShouldNameTheProperty() {
 		assertThatException()
 			.isThrownBy(() -> start(OrdersApplication.class, "macula.gossip.discovery.health-group=redy"))
 			.havingRootCause()
