@@ -131,8 +131,9 @@ public class InstanceApplication {
 	}
 
 	/**
-	 * Return whether this follower is linked with the leader and knows its link port.
-	 * Without the port, a refusal check completes at once.
+	 * Return whether this follower is linked with the leader and knows the leader's TCP
+	 * port. If the port is unknown, {@code awaitRefusal} returns a completed future,
+	 * which cannot be cancelled.
 	 */
 	private static boolean knowsPortOfLeader(ApplicationContext context) {
 		GossipClusterService cluster = context.getBean(GossipClusterService.class);
@@ -218,8 +219,8 @@ public class InstanceApplication {
 	}
 
 	/**
-	 * Prints the start and end of each run, in nanoseconds of the machine's monotonic
-	 * clock.
+	 * A leader-only job that prints when each execution starts and ends, in nanoseconds
+	 * of the machine's monotonic clock.
 	 */
 	@ConditionalOnProperty("macula.gossip.leader.enabled")
 	static class Job {
