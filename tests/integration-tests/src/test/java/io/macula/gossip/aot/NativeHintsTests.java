@@ -90,7 +90,7 @@ class NativeHintsTests {
 	}
 
 	@Test
-	void imageShouldContainTheProxyOfTheCacheManager() {
+	void cacheManagerProxyClassShouldHaveAReflectionHint() {
 		assertThat(read(CaffeineCacheManager.class.getName() + "$$SpringCGLIB$$0", "type")).hasSize(1);
 	}
 
@@ -100,7 +100,7 @@ class NativeHintsTests {
 	}
 
 	@Test
-	void imageShouldContainTheDashboardAndTheNamesOfBusEvents() {
+	void resourceHintsShouldIncludeTheDashboardFilesAndTheListOfBusEvents() {
 		String events = "META-INF/macula-gossip/bus-events.txt";
 		assertThat(hints.<List<String>>read("$.resources[*].glob")).contains(events)
 			.anyMatch((glob) -> glob.contains("gossip/actuate/dashboard"));
