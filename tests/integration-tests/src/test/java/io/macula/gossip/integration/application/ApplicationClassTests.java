@@ -65,7 +65,7 @@ class ApplicationClassTests {
 
 	@ParameterizedTest
 	@MethodSource("converters")
-	void sendingShouldCallEachGetterOnceAndNoConstructor(GossipMessageConverter converter) {
+	void serializingAMessageShouldCallEachGetterOnceAndNoConstructor(GossipMessageConverter converter) {
 		Numbered first = new Numbered();
 		new MessageCodec(converter).write(first, true);
 		assertThat(new Numbered().seq).isEqualTo(first.seq + 1);
@@ -74,7 +74,7 @@ class ApplicationClassTests {
 
 	@ParameterizedTest
 	@MethodSource("converters")
-	void whenFinalFieldsHaveJacksonAnnotationsOrGenericsShouldSetThemAsJacksonDoes(GossipMessageConverter converter) {
+	void deserializingFinalFieldsShouldHonourJacksonAnnotationsAndGenericTypes(GossipMessageConverter converter) {
 		String json = "{'shape':{'@type':'circle','radius':2},'price':1.5,'scale':2,'note':null,'ranks':{'b':1,'a':1}}";
 		Contextual copy = (Contextual) converter.read(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8),
 				Contextual.class);
@@ -85,7 +85,7 @@ class ApplicationClassTests {
 	}
 
 	@Test
-	void whenAResponseHasNoUsableConstructorShouldNotWarn(CapturedOutput output) {
+	void whenAHandlerResponseClassHasNoConstructorForJacksonShouldNotWarn(CapturedOutput output) {
 		try (Cluster cluster = new Cluster()) {
 			ApplicationContext context = cluster.start("orders", ApplicationListenerTests.Plain.class);
 			GossipMessenger messenger = context.getBean(GossipClusterService.class).getMessenger();
@@ -97,7 +97,7 @@ class ApplicationClassTests {
 	}
 
 	@Test
-	void whenAFinalFieldCannotBeReadShouldWarnOnceAndReadTheRest(CapturedOutput output) {
+	void whenAFinalFieldCannotBeDeserializedShouldWarnAndDeserializeTheOtherFields(CapturedOutput output) {
 		((CheckingConverter) converters().get(0)).check(WithTask.class);
 		assertThat(converters().get(0)
 			.read("{\"task\":{},\"text\":\"a\"}".getBytes(StandardCharsets.UTF_8), WithTask.class)).extracting("text")
@@ -107,7 +107,7 @@ class ApplicationClassTests {
 	}
 
 	@Test
-	void whenALoneInstanceSendsAnUnreadableClassShouldWarn(CapturedOutput output) {
+	void whenASentClassCannotBeDeserializedShouldWarnEvenWithoutOtherInstances(CapturedOutput output) {
 		try (Cluster cluster = new Cluster()) {
 			ApplicationContext context = cluster.start("orders", ApplicationListenerTests.Plain.class);
 			context.getBean(ClusterEventPublisher.class).publish(Built.builder().count(1).build());

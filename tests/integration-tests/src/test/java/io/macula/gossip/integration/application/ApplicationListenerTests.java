@@ -66,7 +66,7 @@ class ApplicationListenerTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Blocking.class, Throwing.class, StuckMulticaster.class })
-	void whenAnotherInstanceIsLostShouldClearTheCache(Class<?> application) {
+	void whenApplicationListenersBlockOrThrowShouldStillClearTheCacheAfterLosingAnInstance(Class<?> application) {
 		Cache prices = this.cluster.start("orders", application, CACHES).getBean(CacheManager.class).getCache("prices");
 		ApplicationContext other = this.cluster.start("orders", Plain.class, CACHES);
 		prices.put("ACME", 1);
@@ -75,7 +75,7 @@ class ApplicationListenerTests {
 	}
 
 	@Test
-	void whenListenersBlockShouldWarnOnceForEachAndStillRefreshDiscovery(CapturedOutput output) {
+	void blockedListenersShouldEachBeLoggedOnceAndNotDelayDiscoveryUpdates(CapturedOutput output) {
 		Blocking application = this.cluster.start("orders", Blocking.class).getBean(Blocking.class);
 		this.cluster.start("orders", Plain.class, "spring.main.web-application-type=servlet")
 			.getBean(ClusterEventPublisher.class)
@@ -91,7 +91,7 @@ class ApplicationListenerTests {
 	}
 
 	@Test
-	void whenTheAsyncExecutorHasStoppedShouldCallOtherListenersWithoutAnError(CapturedOutput output) {
+	void whenAsyncExecutorHasStoppedShouldStillCallSynchronousListenersWithoutLoggingAnError(CapturedOutput output) {
 		ConfigurableApplicationContext stopping = this.cluster.start("orders", Asynchronous.class,
 				"spring.task.execution.shutdown.await-termination=true",
 				"spring.task.execution.shutdown.await-termination-period=20s");

@@ -53,7 +53,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class NonBlockingTests {
 
 	@Test
-	void sendingAndLookingUpShouldDoNoBlockingIo() {
+	void messagingEvictionAndDiscoveryCallsShouldNotBlockAReactorThread() {
 		ChildProcess.Result result = ChildProcess
 			.run(ChildProcess.java("-XX:+AllowRedefinitionToAddDeleteMethods", Program.class.getName()));
 		assertThat(result.output()).contains("Blocked: [control]");
@@ -109,8 +109,8 @@ class NonBlockingTests {
 		}
 
 		/**
-		 * Start a cache load after Spring has evicted the entry, and before the starter
-		 * repeats the eviction.
+		 * Start loading a cache entry between its two evictions. Spring evicts the entry
+		 * first, and the starter repeats the eviction later.
 		 */
 		private static CompletableFuture<?> evictDuringLoad(Program program) {
 			String currency = String.valueOf(System.nanoTime());

@@ -53,7 +53,7 @@ class OwnServiceTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "own-messenger=false", "own-messenger=true" })
-	void whenAnotherInstanceIsLostShouldClearTheCacheAndTakeTheLead(String messenger) {
+	void instanceWithACustomServiceShouldClearItsCacheAndLeadAfterLosingTheLeader(String messenger) {
 		String leader = "macula.gossip.leader.enabled=true";
 		ApplicationContext other = this.cluster.start("orders", Listening.class, CACHES, leader);
 		Awaitility.await().until(other.getBean(Leadership.class)::isLeader);
@@ -67,7 +67,7 @@ class OwnServiceTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "own-messenger=false", "own-messenger=true" })
-	void whenPublishingWhileJoiningShouldWaitForTheOtherInstances(String messenger) {
+	void eventPublishedBeforeTheFirstLinkShouldReachAnInstanceThatConnectsLater(String messenger) {
 		ApplicationContext other = this.cluster.start("orders", Listening.class, "macula.gossip.auto-startup=false");
 		CompletableFuture<PublishResult> result = this.cluster.startUnconnected("orders", Decorated.class, messenger)
 			.getBean(ClusterEventPublisher.class)
@@ -78,7 +78,7 @@ class OwnServiceTests {
 	}
 
 	@Test
-	void whenTheServiceMutatesItsNodeListInPlaceShouldAgreeOnOneLeader() {
+	void whenACustomServiceModifiesItsNodeListInPlaceInstancesShouldStillAgreeOnTheLeader() {
 		String leader = "macula.gossip.leader.enabled=true";
 		ApplicationContext own = this.cluster.start("orders", WithOneList.class, leader);
 		Awaitility.await().until(own.getBean(Leadership.class)::isLeader);

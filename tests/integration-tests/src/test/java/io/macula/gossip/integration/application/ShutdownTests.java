@@ -66,7 +66,7 @@ class ShutdownTests {
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "executor=pool", "spring.task.execution.shutdown.await-termination=true", "executor=simple" })
-	void whenAnAsyncTaskIsStillRunningShouldLeaveTheClusterAfterItEnds(String executor) {
+	void shutdownShouldLeaveTheClusterOnlyAfterRunningAsyncTasksHaveFinished(String executor) {
 		ConfigurableApplicationContext stopping = this.cluster.start("orders", Application.class, CACHES, executor,
 				"spring.task.execution.shutdown.await-termination-period=20s");
 		ApplicationContext other = this.cluster.start("orders", Application.class, CACHES);
@@ -85,7 +85,7 @@ class ShutdownTests {
 	}
 
 	@Test
-	void whenPublishingOrEvictingAfterLeavingShouldWarnAndFailThePublishResult(CapturedOutput output) {
+	void afterLeavingTheClusterPublishShouldFailAndEvictionShouldLogAWarning(CapturedOutput output) {
 		ApplicationContext context = this.cluster.start("orders", Application.class, CACHES);
 		context.getBean(GossipClusterService.class).stop();
 		assertThat(context.getBean(ClusterEventPublisher.class).publish(new Note("late"))).failsWithin(Duration.ZERO)

@@ -53,7 +53,10 @@ import static org.assertj.core.api.Assertions.assertThatException;
 @ExtendWith(OutputCaptureExtension.class)
 class StandaloneTests {
 
-	/** With this interval, any wait for joining would exceed the test's timeout. */
+	/**
+	 * Production settings, which standalone mode must tolerate. The interval of 10
+	 * minutes makes the test time out if the application waits for other nodes.
+	 */
 	private static final List<String> PRODUCTION = List.of("interval=10m", "secret=${UNSET_SECRET}",
 			"accepted-secrets[0]=${UNSET_OLD}", "accepted-secrets[1]=other", "node-name=orders@${UNSET_POD_IP}",
 			"advertised-port=${UNSET_PORT}", "metadata.zone=${UNSET_ZONE}", "peers=127.0.0.2",
@@ -70,7 +73,7 @@ class StandaloneTests {
 	}
 
 	@Test
-	void everyIntegrationShouldWorkWithoutAWaitOrAWarning(CapturedOutput output) throws Exception {
+	void inStandaloneModeEveryFeatureShouldWorkWithoutDelaysOrWarnings(CapturedOutput output) throws Exception {
 		int port = Loopback.freePort();
 		ConfigurableApplicationContext context = this.cluster.startUnconnected("orders", Application.class, Stream
 			.concat(PRODUCTION.stream().map("macula.gossip."::concat), Stream.of("macula.gossip.standalone=true",
@@ -133,7 +136,7 @@ class StandaloneTests {
 	}
 
 	@Test
-	void whenACustomServiceIsNotStandaloneShouldWarnAndNotLead(CapturedOutput output) {
+	void whenACustomServiceBeanIgnoresTheStandalonePropertyShouldWarnAndNotLead(CapturedOutput output) {
 		ApplicationContext context = this.cluster.startUnconnected("orders", OwnBuilder.class,
 				"macula.gossip.standalone=true");
 		assertThat(output).contains("the bean 'own' is not standalone");
