@@ -47,7 +47,7 @@ class CacheEvictionTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void evictionShouldNotAffectCacheTypesMetricsOrTheLoadBalancerCache(boolean direct) {
+	void clusterEvictionShouldLeaveCacheClassesCacheMetricsAndTheLoadBalancerCacheIntact(boolean direct) {
 		start("macula.gossip.cache.direct-evictions=" + direct, "macula.gossip.cache.names=*",
 				"spring.cache.cache-names=prices", "spring.cache.caffeine.spec=recordStats", "spring.jmx.enabled=true",
 				"spring.jmx.unique-names=true", "management.endpoints.jmx.exposure.include=caches");
@@ -75,7 +75,7 @@ class CacheEvictionTests {
 	}
 
 	@Test
-	void whenAnInstanceStopsNormallyOrAnotherApplicationEvictsShouldKeepTheEntries() throws Exception {
+	void cacheEntriesShouldSurviveAGracefulStopOfAnInstanceAndEvictionsByOtherApplications() throws Exception {
 		start("macula.gossip.cache.names=prices");
 		ApplicationContext billing = this.cluster.start("billing", Prices.class, "macula.gossip.cache.names=prices");
 		prices(this.here).get("a");
@@ -90,7 +90,7 @@ class CacheEvictionTests {
 	}
 
 	@Test
-	void whenInHeartbeatModeShouldFailAtStartUp() {
+	void whenCacheEvictionIsConfiguredInHeartbeatModeShouldFailAtStartUp() {
 		assertThatThrownBy(() -> start("macula.gossip.cache.names=prices", "macula.gossip.connection-mode=heartbeat"))
 			.rootCause()
 			.hasMessageContainingAll("cache.names", "connection-mode");

@@ -52,7 +52,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
- * Tests for eviction with several cache managers, and with shared and unknown stores.
+ * Tests for cache eviction with several cache managers, with a shared store (Redis), and
+ * with store types that the starter does not recognize.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
@@ -74,7 +75,7 @@ class CacheProviderTests {
 	}
 
 	@Test
-	void whenAnAnnotationNamesItsManagerOrResolverShouldEvictAfterAGarbageCollection() {
+	void cacheOfAnExplicitManagerOrResolverShouldStillReceiveEvictionsAfterGarbageCollection() {
 		start(Hidden.class, PRICES);
 		Hidden hidden = this.there.getBean(Hidden.class);
 		UUID managed = hidden.managed("a");
@@ -86,7 +87,7 @@ class CacheProviderTests {
 
 	@Test
 	@Requires(RedisServer.Installed.class)
-	void whenARedisCacheHasTheSameNameShouldEvictOnlyTheLocalCache(CapturedOutput output) throws Exception {
+	void whenLocalAndRedisCachesShareANameShouldEvictOnlyFromTheLocalCache(CapturedOutput output) throws Exception {
 		try (RedisServer server = new RedisServer(Loopback.freePort())) {
 			start(WithRedis.class, PRICES, "redis=" + server.port(), "spring.jmx.enabled=true",
 					"spring.jmx.unique-names=true", "management.endpoints.jmx.exposure.include=gossip");
@@ -96,7 +97,8 @@ class CacheProviderTests {
 			cache(this.there).put("b", "local");
 			this.here.getBean(Prices.class).evict("a");
 			Awaitility.await().until(() -> cache(this.there).get("a") == null);
-			// Stopping only the service looks like a crash to the other instance
+			// Simulate a crash by stopping the gossip service without closing the
+			// context. The other instance then clears its local cache.
 			this.here.getBean(GossipClusterService.class).stop();
 			Awaitility.await().until(() -> cache(this.there).get("b") == null);
 			Awaitility.await().during(Duration.ofMillis(300)).until(() -> redis(this.there).get("a") != null);
@@ -111,7 +113,7 @@ class CacheProviderTests {
 
 	@Test
 	@Requires(RedisServer.Installed.class)
-	void whenAListedCacheIsInRedisExplicitEvictionShouldRemoveTheRedisEntry() throws Exception {
+	void whenAConfiguredCacheIsInRedisClusterCachesEvictShouldRemoveTheRedisEntry() throws Exception {
 		try (RedisServer server = new RedisServer(Loopback.freePort())) {
 			ApplicationContext context = this.cluster.start("orders", WithRedis.class, PRICES, "redis=" + server.port(),
 					"local=", "macula.gossip.cache.direct-evictions=true");
@@ -124,7 +126,7 @@ class CacheProviderTests {
 	}
 
 	@Test
-	void whenAStoreIsUnknownShouldSkipItAndLogOnceUnlessItIsListedByName(CapturedOutput output) {
+	void cacheWithAnUnknownStoreTypeShouldReceiveRemoteEvictionsOnlyIfConfiguredByName(CapturedOutput output) {
 		ApplicationContext wildcard = this.cluster.start("billing", WithUnknownStore.class, ALL);
 		wildcard.getBean(Prices.class).evict("a");
 		wildcard.getBean(Prices.class).evict("a");
@@ -138,13 +140,13 @@ class CacheProviderTests {
 	}
 
 	@Test
-	void whenANameMatchesNoCacheShouldSuggestTheNearest(CapturedOutput output) {
+	void whenAConfiguredCacheNameMatchesNoCacheShouldSuggestTheMostSimilarName(CapturedOutput output) {
 		this.cluster.start("orders", Plain.class, "macula.gossip.cache.names=price,slow");
 		assertThat(output.getOut()).containsPattern("WARN.*'price'.*Did you mean 'prices'").doesNotContain("'slow'");
 	}
 
 	@Test
-	void whenEachCallGetsANewDecoratorShouldSearchTheCacheOnce() {
+	void whenManagerWrapsTheCacheAnewOnEachCallEvictionShouldScanItsKeysOnlyOnce() {
 		start(TransactionAware.class, PRICES);
 		IntStream.range(0, 3000).forEach((call) -> this.there.getBean(Prices.class).get(new Sku(1)));
 		this.here.getBean(Prices.class).evict(new Sku(1));
@@ -155,7 +157,7 @@ class CacheProviderTests {
 	}
 
 	@Test
-	void whenALoadBlocksAnEvictionShouldEvictOtherCachesMeanwhile() throws Exception {
+	void whenASlowLoadBlocksEvictionInOneCacheShouldStillEvictFromOtherCaches() throws Exception {
 		start(Plain.class, ALL);
 		CountDownLatch loading = new CountDownLatch(1);
 		CompletableFuture<String> loaded = new CompletableFuture<>();
@@ -183,7 +185,7 @@ class CacheProviderTests {
 			keys.forEach((other) -> cache(this.there).put(other, "local"));
 			this.here.getBean(Prices.class).evict(key);
 			Awaitility.await().until(() -> cache(this.there).get(key) == null);
-			assertThat(keys).as("entries that are gone after evicting %s", key)
+			assertThat(keys).as("cache keys that are missing after the key %s was evicted", key)
 				.filteredOn((other) -> cache(this.there).get(other) == null)
 				.containsExactly(key);
 		}

@@ -41,7 +41,7 @@ class Ehcache2RecipeTests {
 	}
 
 	@Test
-	void whenAnAdapterIsRegisteredAndNamedShouldEvictOnBothInstances() {
+	void evictionThroughAnEhcache2AdapterShouldRemoveTheEntryOnBothInstances() {
 		ApplicationContext here = this.cluster.start("orders", Application.class, NAMES);
 		ApplicationContext there = this.cluster.start("orders", Application.class, NAMES);
 		List<Ehcache> stores = Stream.of(here, there).map((context) -> context.getBean(Ehcache.class)).toList();
@@ -92,22 +92,22 @@ class Ehcache2RecipeTests {
 
 		@Override
 		public ValueWrapper get(Object key) {
-			return fail("The starter read an entry");
+			return fail("The starter must only evict cache entries, but it read an entry");
 		}
 
 		@Override
 		public <T> T get(Object key, Class<T> type) {
-			return fail("The starter read an entry");
+			return fail("The starter must only evict cache entries, but it read an entry");
 		}
 
 		@Override
 		public <T> T get(Object key, Callable<T> loader) {
-			return fail("The starter read an entry");
+			return fail("The starter must only evict cache entries, but it read an entry");
 		}
 
 		@Override
 		public void put(Object key, Object value) {
-			fail("The starter wrote an entry");
+			fail("The starter must only evict cache entries, but it wrote an entry");
 		}
 
 		@Override

@@ -33,7 +33,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
- * Tests for how the regions of Hibernate's second-level cache are reported.
+ * Tests that the endpoint and the log report that cluster eviction does not cover the
+ * regions of Hibernate's second-level cache.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
@@ -48,7 +49,7 @@ class HibernateCacheTests {
 
 	@ParameterizedTest
 	@CsvSource({ "'articles,prices',true", "'articles,prices',false", "*,true", "*,false" })
-	void whenARegionIsIncludedShouldReportItAsNotCovered(String names, boolean springKnowsIt, CapturedOutput output) {
+	void whenCacheNamesMatchAHibernateRegionShouldReportThatClusterEvictionDoesNotCoverIt(String names, boolean springKnowsIt, CapturedOutput output) {
 		GossipEndpoint.ClusterDescriptor described = this.cluster
 			.start("orders", Articles.class, "macula.gossip.cache.names=" + names, "predefined=" + springKnowsIt,
 					"macula.gossip.cache.direct-evictions=true", "spring.autoconfigure.exclude=",

@@ -57,7 +57,7 @@ class TenantCacheTests {
 	}
 
 	@Test
-	void whenAConfiguredNameGetsAPrefixShouldReportItAsNotCovered(CapturedOutput output) {
+	void whenManagerPrefixesAConfiguredCacheNameShouldWarnThatClusterEvictionDoesNotCoverIt(CapturedOutput output) {
 		Rates rates = start(Prefixing.class, "rates").getBean(Rates.class);
 		rates.get("EUR");
 		tenant.set("acme");
@@ -66,14 +66,14 @@ class TenantCacheTests {
 	}
 
 	@Test
-	void whenCoverageIsReadRepeatedlyShouldNotKeepCreatingPrefixedCaches(CapturedOutput output) {
+	void repeatedCacheCoverageReportsShouldNotCreateMoreAndMorePrefixedCaches(CapturedOutput output) {
 		ApplicationContext context = start(Prefixing.class, "*");
 		CacheManager manager = context.getBean(CacheManager.class);
 		context.getBean(Rates.class).get("EUR");
 		IntStream.range(0, 5).forEach((read) -> context.getBean(BroadcastCaches.class).coverage());
 		assertThat(manager.getCacheNames()).containsExactly("public:rates");
-		// For a cache that no annotation names, the starter must look it up to detect
-		// that the manager adds a prefix
+		// No annotation names the cache "direct". To detect the prefix, the starter must
+		// call getCache once, which creates a third cache.
 		manager.getCache("direct");
 		IntStream.range(0, 5).forEach((read) -> context.getBean(BroadcastCaches.class).coverage());
 		assertThat(manager.getCacheNames()).hasSize(3);
