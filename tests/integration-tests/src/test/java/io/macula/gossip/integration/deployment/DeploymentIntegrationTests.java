@@ -25,8 +25,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Deploys three instances of {@link Shop} on separate hosts, and applies restarts and
- * faults in a seeded random order. Each kind occurs once. With
- * {@code -Dgossip.deployment.minutes}, they repeat for that long.
+ * faults in a seeded random order. By default, each kind of restart or fault occurs once.
+ * {@code -Dgossip.deployment.minutes} repeats them for the given time.
  */
 @Requires(Lan.Possible.class)
 @Tag("deployment")
@@ -40,8 +40,8 @@ class DeploymentIntegrationTests {
 			+ "INIT=create table if not exists price_change (item int)\\;create index if not exists items on price_change (item)";
 
 	/**
-	 * Longer than the HTTP clients' timeouts, so that requests that began during a fault
-	 * have ended.
+	 * How long to wait after a fault. It exceeds the HTTP client timeouts, so that all
+	 * requests that began during the fault have ended.
 	 */
 	private static final Duration RECOVERY = Duration.ofSeconds(6);
 
@@ -60,7 +60,7 @@ class DeploymentIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 6, 1 })
 	@Timeout(value = 2, unit = TimeUnit.HOURS)
-	void whenInstancesRestartAndFailShouldLoseNoEventOrJobRunWithoutReportingIt(int schedulerThreads) throws Exception {
+	void whenInstancesRestartOrFailEveryLostEventOrJobRunShouldBeReported(int schedulerThreads) throws Exception {
 		this.schedulerThreads = schedulerThreads;
 		long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(Long.getLong("gossip.deployment.minutes", 0));
 		try (Lan hosts = new Lan(DATABASE_HOST); ChildProcess database = startDatabase(hosts)) {
@@ -107,8 +107,8 @@ class DeploymentIntegrationTests {
 	}
 
 	/**
-	 * Start the instances. Three JVMs that start at once can stall each other, so this
-	 * period counts as a fault.
+	 * Start the instances. Three JVMs that start at once can stall each other, so the
+	 * start-up is recorded as a fault period, in which requests may fail.
 	 */
 	private void deploy() throws InterruptedException {
 		long begun = System.nanoTime();
@@ -145,17 +145,19 @@ class DeploymentIntegrationTests {
 		inject(change, index);
 		awaitAgreement();
 		hold(RECOVERY);
-		// A request or a job run may have begun just before the fault
+		// Start the fault period 1 s early, because the fault also affects requests and
+		// jobs that were already in progress
 		this.history.fault(begun - TimeUnit.SECONDS.toNanos(1), System.nanoTime());
 	}
 
 	private void restart(int index) throws InterruptedException {
 		ShopProcess old = this.shops[index];
-		// Unlike Process.destroy, a signal leaves the process's output open
+		// Send a signal, because Process.destroy would close the output that the test
+		// still needs to read
 		old.signal("TERM");
 		old.awaitExit();
 		List<ShopProcess> others = Stream.of(this.shops).filter((shop) -> shop != old).toList();
-		Awaitility.await("the others receive the stopped instance's last event or report it as missed")
+		Awaitility.await("each remaining instance receives the stopped instance's last event or reports it as missed")
 			.untilAsserted(() -> others.forEach((shop) -> History.assertUpToDate(shop, old)));
 		start(index);
 		awaitAgreement();
@@ -216,8 +218,8 @@ class DeploymentIntegrationTests {
 			}
 		});
 		this.history.agreed();
-		// A new instance receives no events from before it joined. Each instance
-		// publishes once more, so that all have its latest event.
+		// A new instance does not receive events published before it joined. Make each
+		// instance publish again, so that every instance has each sender's latest event.
 		for (ShopProcess shop : this.shops) {
 			shop.ask("publish");
 		}
@@ -228,7 +230,7 @@ class DeploymentIntegrationTests {
 	}
 
 	private void hold(Duration time) {
-		Awaitility.await("no instance exits")
+		Awaitility.await("all instance processes keep running")
 			.during(time)
 			.atMost(time.plusMinutes(1))
 			.until(() -> Stream.of(this.shops).allMatch(ShopProcess::isAlive));

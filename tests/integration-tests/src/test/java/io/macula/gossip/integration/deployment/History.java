@@ -17,7 +17,8 @@ import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Checks what the processes of a deployment have reported.
+ * Assertions on the requests, job executions and events that the {@link Shop} processes
+ * have printed during a deployment test.
  */
 final class History {
 
@@ -69,7 +70,7 @@ final class History {
 				long at = Long.parseLong(request[1]);
 				count(request[0] + (isFaultFree(at, at) ? "" : " during faults"), 1);
 				assertThat(request[0].equals("request") || !isFaultFree(at, at))
-					.as(() -> "requests fail only during a fault: " + String.join(" ", request) + "\n" + process.log())
+					.as(() -> "HTTP requests fail only during an injected fault: " + String.join(" ", request) + "\n" + process.log())
 					.isTrue();
 			}
 		}
@@ -87,11 +88,11 @@ final class History {
 			else if (run.process() != before.process()) {
 				long skipped = Math.max(0, Math.round((double) (run.begin() - before.begin()) / SECOND) - 1);
 				assertThat(run.begin())
-					.as(() -> "a run starts only after the previous run has ended\n" + run.process().log())
+					.as(() -> "a job execution starts only after the previous execution has ended\n" + run.process().log())
 					.isGreaterThan(before.end());
 
 				assertThat(skipped)
-					.as(() -> "runs skipped during a handover without a fault\n" + before.process().log()
+					.as(() -> "number of job executions skipped during a graceful change of leader\n" + before.process().log()
 							+ run.process().log())
 					.isLessThanOrEqualTo(1);
 				count("orderly handovers", 1);
@@ -108,7 +109,7 @@ final class History {
 			Run run = runs.get(i);
 			if (isFaultFree(before.begin(), run.begin())) {
 				assertThat(run.begin())
-					.as(() -> "a run starts only after the previous run has ended\n" + run.process().log())
+					.as(() -> "a job execution starts only after the previous execution has ended\n" + run.process().log())
 					.isGreaterThan(before.end());
 				if (others.stream()
 					.anyMatch((other) -> other.process() != before.process() && other.begin() > before.begin()
@@ -120,8 +121,8 @@ final class History {
 	}
 
 	/**
-	 * Check the catch-up rule for the daily job. A new leader runs it once, unless it has
-	 * already run since that instance joined.
+	 * Check that a new leader runs the daily job once, unless the job has already run on
+	 * any instance since the new leader joined the cluster.
 	 */
 	void assertTheDailyJobFollowedTheRule() {
 		List<Run> runs = new ArrayList<>();
@@ -133,7 +134,7 @@ final class History {
 		for (Run run : runs) {
 			long joined = this.joined.get(run.process());
 			assertThat(runs)
-				.as(() -> "the daily job does not run again on an instance that saw an earlier run\n"
+				.as(() -> "an instance does not run the daily job if the job has already run since that instance joined\n"
 						+ run.process().log())
 				.noneMatch((earlier) -> earlier.begin() > joined && earlier.begin() < run.begin()
 						&& isFaultFree(earlier.begin(), earlier.begin()));
@@ -141,7 +142,7 @@ final class History {
 		for (ShopProcess process : this.processes) {
 			assertThat(process.reports("job-end").size() < 2
 					|| runs.stream().anyMatch((run) -> run.begin() > process.startedAt()))
-				.as(() -> "the daily job has run since this leader started\n" + process.log())
+				.as(() -> "the daily job has run on some instance since this leader's process started\n" + process.log())
 				.isTrue();
 		}
 	}
@@ -172,7 +173,7 @@ final class History {
 					count("events reported as missed", value);
 				}
 				else {
-					assertThat(value).as(() -> "number of the next event from " + report[1] + "\n" + receiver.log())
+					assertThat(value).as(() -> "events from " + report[1] + " have no unreported gap in their sequence numbers\n" + receiver.log())
 						.isEqualTo(next.getOrDefault(report[1], value));
 					next.put(report[1], value + 1);
 					count("events received", 1);
@@ -194,7 +195,7 @@ final class History {
 			}
 		}
 		assertThat(last)
-			.as(() -> "number of the last event from %s that %s received or reported as missed\n%s".formatted(name,
+			.as(() -> "sequence number of the last event from %s that %s received or reported as missed\n%s".formatted(name,
 					receiver.name(), receiver.log()))
 			.isEqualTo(sender.reports("published").size());
 	}
@@ -204,9 +205,9 @@ final class History {
 	}
 
 	/**
-	 * Check that each cron run that was due between two leaders was reported as missed.
-	 * During a fault, the first and last second are exempt: the fault may interrupt the
-	 * old leader's run and delay the new leader's.
+	 * Check that each cron execution that was skipped during a change of leader was
+	 * logged as missed. During a fault, the first and last second of the gap are exempt,
+	 * because the fault may interrupt the old leader's job or delay the new leader's job.
 	 */
 	void assertEveryMissedRunWasReported() {
 		Set<Long> reported = new HashSet<>();
@@ -226,14 +227,15 @@ final class History {
 		for (int i = 1; i < begins.size(); i++) {
 			Begin before = begins.get(i - 1);
 			Begin next = begins.get(i);
-			// As in plain Spring, no run is due while a paused run is still in progress
+			// Ignore a gap that follows an execution longer than 1 s (a paused process).
+			// Spring itself schedules no execution while the previous one is in progress.
 			boolean stretched = runs.stream()
 				.anyMatch((run) -> run.begin() == before.at() && run.end() - run.begin() > SECOND);
 			if (before.process() != next.process() && !stretched) {
 				List<Long> ticks = next.process().printed("tick").stream().map(Long::valueOf).toList();
 				int margin = isFaultFree(before.at(), next.at()) ? 0 : 1;
 				assertThat(LongStream.range(before.second() + 1 + margin, next.second() - margin))
-					.as(() -> "each cron run that was missed between two leaders is reported\n" + next.process().log())
+					.as(() -> "each cron execution that was skipped during a change of leader is logged as missed\n" + next.process().log())
 					.allMatch((second) -> reported.contains(second)
 							|| (second > ticks.get(0) && !ticks.contains(second)));
 			}

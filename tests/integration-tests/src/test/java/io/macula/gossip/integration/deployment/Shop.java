@@ -56,7 +56,8 @@ public class Shop {
 	static final int ITEMS = 20;
 
 	/**
-	 * Longer than the 20 s for which a handover waits.
+	 * The duration of a slow export job. It exceeds the 20 s for which a leader handover
+	 * waits at most.
 	 */
 	static final Duration LONG_RUN = Duration.ofSeconds(25);
 
@@ -110,8 +111,8 @@ public class Shop {
 	}
 
 	/**
-	 * Prints each second in which the scheduler is free. A missing second is one that
-	 * plain Spring would skip too.
+	 * Print each second in which the scheduler can run a cron task. A job that is skipped
+	 * in any other second was skipped by a busy scheduler, not by the starter.
 	 */
 	@Scheduled(cron = "* * * * * *")
 	void tick() {
