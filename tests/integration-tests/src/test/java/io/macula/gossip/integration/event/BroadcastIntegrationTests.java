@@ -32,7 +32,7 @@ class BroadcastIntegrationTests {
 
 	@Test
 	@Requires(Lan.Possible.class)
-	void whenAPartitionHealsShouldReportMissedEventsAndDropStaleEntries() throws Exception {
+	void whenAPartitionHealsShouldReportMissedEventsAndDropStaleCacheEntries() throws Exception {
 		try (Lan lan = new Lan(2)) {
 			Instance a = this.cluster.launch(lan, 1, CACHES);
 			Instance b = this.cluster.launch(lan, 2, CACHES);
@@ -58,7 +58,7 @@ class BroadcastIntegrationTests {
 
 	@Test
 	@Requires(Lan.Possible.class)
-	void whenTheClusterIsOpenShouldExchangeNothingWithAnotherMachine() throws Exception {
+	void whenClusterHasNoSecretShouldExchangeNoEventsWithAnotherMachine() throws Exception {
 		try (Lan lan = new Lan(2);
 				Instance careful = new Instance(lan.command(1), List.of());
 				Instance trusting = new Instance(lan.command(2), List.of("macula.gossip.trust-open-cluster=true"))) {
@@ -72,7 +72,7 @@ class BroadcastIntegrationTests {
 	}
 
 	@Test
-	void whenOneReceiverBlocksShouldServeTheOthersWithinASmallHeap() throws Exception {
+	void whenOneReceiverBlocksShouldDeliverEventsToOtherReceiversWithoutRunningOutOfMemory() throws Exception {
 		Instance sender = this.cluster.launch(CACHES);
 		Instance blocked = this.cluster.launch(CACHES);
 		Instance healthy = this.cluster.launch(CACHES);
@@ -80,7 +80,8 @@ class BroadcastIntegrationTests {
 		healthy.name();
 		sender.awaitAnswer("members", 3);
 
-		// The events total 150 MB, and the heap is 128 MB
+		// The events total 150 MB, so the sender's 128 MB heap would overflow if it
+		// queued them all for the blocked receiver
 		long unreachable = flood(sender, 15000);
 		healthy.awaitAnswer("flooded", 15000);
 		assertThat(unreachable).isGreaterThan(14000);
@@ -94,15 +95,15 @@ class BroadcastIntegrationTests {
 			.untilAsserted(() -> assertThat(blocked.printed("missed")).containsExactly(String.valueOf(unreachable)));
 		assertThat(blocked.ask("flooded")).isEqualTo(String.valueOf(15000 - unreachable));
 
-		// A crash clears the cache, because the sender may have changed data without
-		// sending the eviction
+		// When the sender crashes, the receiver clears its cache, because the sender may
+		// have changed data without sending the eviction
 		sender.kill();
 		blocked.awaitAnswer("price ACME", 3);
 	}
 
 	/**
-	 * Publish in parts, because a slow machine cannot send all events within the time
-	 * limit of one command.
+	 * Publish the events in batches of 1000, because on a slow machine a single command
+	 * for all events would time out.
 	 */
 	private static long flood(Instance sender, int events) throws Exception {
 		long unreachable = 0;

@@ -52,7 +52,8 @@ import org.springframework.context.event.EventListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for Spring Cloud Bus without a binder.
+ * Tests for Spring Cloud Bus with the gossip cluster as its transport, instead of a
+ * message broker.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
@@ -86,7 +87,7 @@ class BusTests {
 	}
 
 	@Test
-	void whenTheApplicationPublishesItsOwnEventShouldReachItsDestination() {
+	void customBusEventShouldReachOnlyItsDestinationService() {
 		ApplicationContext sender = start("orders");
 		ApplicationContext billing = start("billing", "spring.jackson.property-naming-strategy=SNAKE_CASE");
 		sender.publishEvent(new Greeting(id(sender), () -> "shipping:**", "not for billing"));
@@ -96,7 +97,7 @@ class BusTests {
 	}
 
 	@Test
-	void whenAnEventHasTheUsualPublicConstructorShouldArriveWithoutAWarning(CapturedOutput output) {
+	void busEventWithPublicConstructorsShouldBeDeliveredWithoutAWarning(CapturedOutput output) {
 		ApplicationContext sender = start("orders");
 		ApplicationContext billing = start("billing");
 		sendDangerousEvents(sender);
@@ -108,7 +109,7 @@ class BusTests {
 	}
 
 	@Test
-	void whenNotEnabledShouldRefuseEnvironmentChangesAndShutdown() {
+	void environmentChangeAndShutdownEventsShouldBeRefusedByDefault() {
 		ApplicationContext sender = start("orders");
 		ConfigurableApplicationContext guarded = start("billing");
 		ApplicationContext enabled = start("billing", "spring.cloud.bus.env.enabled=true");
@@ -121,7 +122,7 @@ class BusTests {
 	}
 
 	@Test
-	void whenTheClusterIsOpenShouldRefuseEnvironmentChangesAndShutdownEvenIfEnabled() {
+	void whenClusterHasNoSecretShouldRefuseEnvironmentChangeAndShutdownEventsEvenIfEnabled() {
 		ApplicationContext sender = start("orders", "macula.gossip.secret");
 		ApplicationContext open = start("billing", "macula.gossip.secret", "spring.cloud.bus.env.enabled=true",
 				"spring.cloud.bus.shutdown.enabled=true");
@@ -130,7 +131,7 @@ class BusTests {
 	}
 
 	@Test
-	void whenShutDownThroughTheBusShouldNotInterruptTheBeansDestruction() {
+	void shutdownEventShouldNotInterruptTheThreadThatDestroysBeans() {
 		ApplicationContext sender = start("orders");
 		Application stopped = start("billing", "spring.cloud.bus.shutdown.enabled=true").getBean(Application.class);
 		sender.getBean(BusBridge.class)
@@ -139,7 +140,7 @@ class BusTests {
 	}
 
 	@Test
-	void whenAnAcknowledgementArrivesShouldCountItAsUnknown() {
+	void receivedAckRemoteApplicationEventShouldBeCountedAsAnUnknownEvent() {
 		ApplicationContext sender = start("orders");
 		ApplicationContext receiver = start("billing");
 		byte[] json = "{\"type\":\"AckRemoteApplicationEvent\",\"event\":\"java.lang.String\"}"
@@ -150,7 +151,7 @@ class BusTests {
 	}
 
 	@Test
-	void whenABinderIsPresentShouldBackOff(@TempDir Path directory) throws Exception {
+	void whenASpringCloudStreamBinderIsPresentShouldNotCreateTheGossipBusBridge(@TempDir Path directory) throws Exception {
 		Files.writeString(Files.createDirectory(directory.resolve("META-INF")).resolve("spring.binders"),
 				"kafka:KafkaBinderConfiguration");
 		try (URLClassLoader loader = new URLClassLoader(new URL[] { directory.toUri().toURL() },

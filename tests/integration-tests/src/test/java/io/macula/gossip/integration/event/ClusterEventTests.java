@@ -67,14 +67,14 @@ class ClusterEventTests {
 	}
 
 	@Test
-	void whenPublishedShouldReachTheTargetsInOrder() {
+	void publishedEventsShouldReachTheTargetedInstancesInOrder() {
 		ApplicationContext sender = this.cluster.start("orders", Prices.class);
 		ApplicationContext instance = this.cluster.start("Orders", Prices.class);
 		ApplicationContext billing = this.cluster.start("billing", Prices.class);
 		ClusterEventPublisher events = sender.getBean(ClusterEventPublisher.class);
 
-		// Publish more events than a handler's mailbox holds, without waiting for the
-		// results
+		// Publish a burst that is larger than the receiver's message queue, to check that
+		// no event is dropped or reordered
 		List<PriceChanged> burst = IntStream.range(0, 5000)
 			.mapToObj((cents) -> new PriceChanged("own", cents))
 			.toList();
@@ -95,7 +95,7 @@ class ClusterEventTests {
 	}
 
 	@Test
-	void whenVersionsDifferShouldTolerateFieldsAndLogUnknownNamesOnce(CapturedOutput output) {
+	void olderReceiverShouldIgnoreUnknownFieldsAndLogEachUnknownEventNameOnce(CapturedOutput output) {
 		ApplicationContext older = this.cluster.start("orders", Prices.class,
 				"spring.jackson.deserialization.fail-on-unknown-properties=true");
 		ApplicationContext newer = this.cluster.start("orders", NewerPrices.class);
@@ -114,7 +114,7 @@ class ClusterEventTests {
 	}
 
 	@Test
-	void whenInATransactionShouldPublishOnlyAfterTheCommit() {
+	void publishAfterCommitShouldSendTheEventOnlyOnceTheTransactionCommits() {
 		ApplicationContext sender = this.cluster.start("orders", Prices.class);
 		ApplicationContext other = this.cluster.start("orders", Prices.class);
 		ClusterEventPublisher events = sender.getBean(ClusterEventPublisher.class);
@@ -147,7 +147,7 @@ class ClusterEventTests {
 	}
 
 	@Test
-	void whenTheSenderStopsRightAfterPublishingShouldStillDeliver() {
+	void whenTheSenderStopsRightAfterPublishingShouldStillDeliverItsEvents() {
 		ConfigurableApplicationContext sender = this.cluster.start("orders", Prices.class);
 		ApplicationContext other = this.cluster.start("orders", Prices.class);
 		IntStream.range(0, 2000)
@@ -157,7 +157,7 @@ class ClusterEventTests {
 	}
 
 	@Test
-	void whenTracingIsPresentShouldContinueTheTrace() {
+	void whenTracingIsEnabledRemoteListenerShouldRunInThePublishersTrace() {
 		try (Tracing tracing = Tracing.newBuilder().build()) {
 			ApplicationContext sender = this.cluster.start("orders", Prices.class);
 			ApplicationContext other = this.cluster.start("orders", TracedPrices.class);

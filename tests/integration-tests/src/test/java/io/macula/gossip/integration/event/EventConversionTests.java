@@ -42,7 +42,7 @@ class EventConversionTests {
 	}
 
 	@Test
-	void whenNamingStrategiesDifferShouldArriveIntactInBothDirections() {
+	void whenJsonNamingStrategiesDifferEventsAndCallsShouldArriveIntactInBothDirections() {
 		ApplicationContext plain = this.cluster.start("orders", Listeners.class);
 		ApplicationContext snake = this.cluster.start("orders", Listeners.class,
 				"spring.jackson.property-naming-strategy=SNAKE_CASE");
@@ -58,7 +58,7 @@ class EventConversionTests {
 	}
 
 	@Test
-	void whenNoFieldMatchesShouldReportTheEventAsUnreadable(CapturedOutput output) {
+	void whenNoJsonFieldMatchesTheEventClassShouldReportTheEventAsUnreadable(CapturedOutput output) {
 		ApplicationContext sender = this.cluster.start("orders", NoListeners.class);
 		ApplicationContext receiver = this.cluster.start("orders", Listeners.class);
 		sender.getBean(ClusterEventPublisher.class).publish(new Unrelated("x"));

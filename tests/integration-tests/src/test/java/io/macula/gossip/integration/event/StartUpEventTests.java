@@ -34,8 +34,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for events and evictions that are published before an instance has found the
- * others. Each test can start the receiver's node itself, to control when the first link
- * is established.
+ * other instances. Most tests start the receiving node manually, to control when the
+ * first link is established.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class StartUpEventTests {
@@ -52,7 +52,7 @@ class StartUpEventTests {
 	}
 
 	@Test
-	void whenTheFirstLinkComesAfterStartUpShouldDeliverInOrder() {
+	void eventsPublishedDuringStartUpShouldBeDeliveredInOrderOnceTheFirstLinkIsEstablished() {
 		ApplicationContext receiver = stoppedReceiver();
 		ApplicationContext sender = this.cluster.startUnconnected("orders", Task.class, CACHES, INTERVAL);
 		CompletableFuture<PublishResult> result = sender.getBean(Task.class).result;
@@ -66,7 +66,7 @@ class StartUpEventTests {
 	}
 
 	@Test
-	void whenATaskExitsBeforeItsFirstLinkShouldStillDeliverItsEventsAndEvictions() {
+	void whenApplicationStopsBeforeItsFirstLinkShouldStillDeliverItsEventsAndEvictions() {
 		ApplicationContext receiver = stoppedReceiver();
 		Cache cache = receiver.getBean(CacheManager.class).getCache("prices");
 		List.of("changed", "unchanged").forEach((key) -> cache.put(key, 1));
@@ -81,7 +81,7 @@ class StartUpEventTests {
 	}
 
 	@Test
-	void whenTheBufferOverflowsWhileJoiningShouldReportTheRestAsMissed(CapturedOutput output) {
+	void whenEventBufferOverflowsDuringStartUpShouldReportTheDroppedEventsAsMissed(CapturedOutput output) {
 		ApplicationContext receiver = stoppedReceiver();
 		ClusterEventPublisher events = this.cluster.startUnconnected("orders", Receiver.class, INTERVAL)
 			.getBean(ClusterEventPublisher.class);
@@ -93,7 +93,7 @@ class StartUpEventTests {
 	}
 
 	@Test
-	void whenAnInstanceStaysAloneShouldCompleteTheFutureAndNotReplayToLaterInstances() {
+	void eventPublishedWhileNoOtherInstanceExistsShouldNotBeReplayedToLaterInstances() {
 		ApplicationContext alone = this.cluster.start("orders", Task.class, CACHES, "macula.gossip.interval=300ms");
 		assertThat(alone.getBean(Task.class).result.join()).isEqualTo(new PublishResult(List.of(), List.of()));
 		Receiver later = this.cluster.start("orders", Receiver.class, "macula.gossip.interval=300ms")
@@ -103,7 +103,7 @@ class StartUpEventTests {
 	}
 
 	@Test
-	void whenCallbacksBlockShouldCompleteLaterFutures() {
+	void whenCallbacksOnPublishFuturesBlockLaterPublishFuturesShouldStillComplete() {
 		this.cluster.start("orders", Receiver.class);
 		ClusterEventPublisher events = this.cluster.start("orders", Receiver.class)
 			.getBean(ClusterEventPublisher.class);

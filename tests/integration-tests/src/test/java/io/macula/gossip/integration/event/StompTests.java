@@ -56,7 +56,7 @@ class StompTests {
 	}
 
 	@Test
-	void whenOneInstancePushesShouldReachTopicsAndUsersOnBoth() {
+	void pushEventShouldReachTopicSubscribersAndUsersOnBothInstances() {
 		ApplicationContext first = start();
 		List<String> ann = connect(first, "ann");
 		List<String> bob = connect(start(), "bob");

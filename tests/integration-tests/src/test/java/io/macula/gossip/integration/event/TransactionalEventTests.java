@@ -45,7 +45,7 @@ class TransactionalEventTests {
 	}
 
 	@Test
-	void whenPublishedAfterACommitListenersShouldWriteToTheDatabaseOnEveryInstance(CapturedOutput output) {
+	void whenEventIsPublishedAfterCommitListenersShouldWriteToTheDatabaseOnEveryInstance(CapturedOutput output) {
 		ApplicationContext sender = start();
 		ApplicationContext other = start();
 		sender.getBean(Orders.class).place("after-commit");
