@@ -56,7 +56,7 @@ class HazelcastTests {
 	}
 
 	@Test
-	void whenConfiguredByFileByBeanOrNotAtAllShouldFormOneCluster() throws Exception {
+	void membersConfiguredByFileByBeanOrByDefaultsShouldFormOneHazelcastCluster() throws Exception {
 		ApplicationContext plain = this.cluster.start("orders", Application.class, ENABLED);
 		ApplicationContext file = this.cluster.start("orders", Application.class, ENABLED, file("cluster-name: dev"));
 		ApplicationContext bean = this.cluster.start("orders", WithConfigBean.class, ENABLED,
@@ -68,8 +68,9 @@ class HazelcastTests {
 			.containsExactly(3, 3, 3, 1);
 		assertThat(plain.getBean(CacheManager.class)).isNotNull();
 
-		// Hazelcast starts the node early. The application must still get every event,
-		// must not be ready yet, and must publish its HTTP port later.
+		// Hazelcast starts the gossip node before the context is ready. Even so, the
+		// application must receive every NodeUpEvent, must not be reported as ready too
+		// early, and must publish its HTTP port once the web server has started.
 		assertThat(file.getBean(Application.class).up).contains(Cluster.name(plain));
 		assertThat(bean.getBean(WithConfigBean.class).earlyState).isEqualTo("running, not ready");
 		assertThat(plain.getBean(GossipClusterService.class).getNode(Cluster.name(bean)).orElseThrow().metadata())
@@ -77,7 +78,7 @@ class HazelcastTests {
 	}
 
 	@Test
-	void whenAnApplicationHasTwoMembersEachShouldJoinItsOwnCluster() {
+	void whenAnApplicationHasTwoHazelcastMembersEachMemberShouldJoinItsOwnCluster() {
 		this.cluster.start("orders", WithTwoMembers.class, ENABLED);
 		ApplicationContext second = this.cluster.start("orders", WithTwoMembers.class, ENABLED);
 		assertThat(second.getBeansOfType(HazelcastInstance.class).values()).hasSize(2).allSatisfy((member) -> {
@@ -87,7 +88,7 @@ class HazelcastTests {
 	}
 
 	@Test
-	void whenAutoStartupIsOffShouldRunAloneWithoutStartingTheNode() {
+	void whenAutoStartupIsOffHazelcastShouldRunAloneWithoutStartingTheGossipNode() {
 		ApplicationContext context = this.cluster.start("orders", Application.class, ENABLED,
 				"macula.gossip.auto-startup=false");
 		assertThat(context.getBean(GossipClusterService.class).isRunning()).isFalse();
@@ -96,7 +97,7 @@ class HazelcastTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void whenAnotherJoinMethodIsEnabledShouldFailAndNameTheSettingToTurnOff(CapturedOutput output) throws Exception {
+	void whenHazelcastTcpIpJoinIsAlsoEnabledStartUpErrorShouldNameTheSettingToTurnOff(CapturedOutput output) throws Exception {
 		String file = file("network: { join: { tcp-ip: { enabled: true, member-list: [127.0.0.1] } } }");
 		assertThatThrownBy(() -> this.cluster.start("orders", Application.class, ENABLED, file))
 			.hasRootCauseInstanceOf(GossipConfigurationException.class);

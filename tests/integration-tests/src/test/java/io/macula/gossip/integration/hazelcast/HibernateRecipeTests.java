@@ -49,7 +49,8 @@ class HibernateRecipeTests {
 
 	@BeforeAll
 	void start(@TempDir Path directory) throws IOException {
-		// The Hibernate module has its own phone-home, which ignores hazelcast.yaml
+		// Disable usage reporting with a system property, because Hazelcast's Hibernate
+		// module ignores the setting in hazelcast.yaml
 		System.setProperty("hazelcast.phone.home.enabled", "false");
 		this.here = instance(directory, "here");
 		this.there = instance(directory, "there");
@@ -61,17 +62,17 @@ class HibernateRecipeTests {
 	}
 
 	@Test
-	void changedEntityShouldBeFreshOnTheOtherInstance() {
+	void entityChangeShouldBeVisibleOnASecondInstanceThatCachedTheEntity() {
 		assertFresh(1, (session) -> session.find(Label.class, 1).name = "new", "new [a]");
 	}
 
 	@Test
-	void changedCollectionShouldBeFreshOnTheOtherInstance() {
+	void collectionChangeShouldBeVisibleOnASecondInstanceThatCachedTheCollection() {
 		assertFresh(2, (session) -> session.find(Label.class, 2).aliases.add("b"), "old [a, b]");
 	}
 
 	@Test
-	void bulkUpdateShouldBeFreshOnTheOtherInstance() {
+	void bulkUpdateShouldBeVisibleOnASecondInstanceThatCachedTheEntity() {
 		assertFresh(3,
 				(session) -> session.createMutationQuery("update Label set name = 'new' where id = 3").executeUpdate(),
 				"new [a]");
