@@ -45,7 +45,7 @@ class LeaderAbsenceTests {
 	}
 
 	@Test
-	void whenAGrantedListenerBlocksShouldHandOverAndLogTheListener(CapturedOutput output) {
+	void whenALeadershipGrantedListenerBlocksYieldShouldStillHandOverLeadership(CapturedOutput output) {
 		ApplicationContext first = this.cluster.start("orders", Looping.class, LEADER);
 		Awaitility.await().until(first.getBean(Leadership.class)::isLeader);
 		Leadership second = this.cluster.start("orders", Plain.class, LEADER).getBean(Leadership.class);
@@ -57,7 +57,7 @@ class LeaderAbsenceTests {
 	}
 
 	@Test
-	void whenAnInstanceLinksTwoEnvironmentsEachShouldHaveItsOwnLeader() {
+	void whenOneInstanceConnectsToTwoEnvironmentsEachEnvironmentShouldKeepItsOwnLeader() {
 		Leadership staging = start("macula.gossip.environment=staging");
 		Awaitility.await().until(staging::isLeader);
 		Leadership between = start();
@@ -72,7 +72,7 @@ class LeaderAbsenceTests {
 	}
 
 	@Test
-	void whenAnInstanceIsNoCandidateShouldNeverLeadButKnowTheLeader() {
+	void nonCandidateInstanceShouldKnowTheLeaderButNeverLead() {
 		Leadership laptop = start(NO_CANDIDATE, "macula.gossip.interval=100ms");
 		Awaitility.await().during(Duration.ofSeconds(1)).until(() -> laptop.getLeader().isEmpty());
 		ApplicationContext server = this.cluster.start("orders", Plain.class, LEADER);
@@ -81,7 +81,7 @@ class LeaderAbsenceTests {
 	}
 
 	@Test
-	void whenTooFewCandidatesAreConnectedShouldWarnWithTheReason(CapturedOutput output) {
+	void whenTooFewCandidatesAreConnectedShouldWarnWhyThereIsNoLeader(CapturedOutput output) {
 		String minimum = "macula.gossip.leader.minimum-nodes=2";
 		ApplicationContext server = this.cluster.start("orders", Plain.class, LEADER, minimum,
 				"spring.main.web-application-type=servlet", "management.endpoints.web.exposure.include=*");

@@ -61,7 +61,7 @@ class LeaderDeploymentTests {
 	}
 
 	@Test
-	void whenARollingRestartAlwaysStopsTheLeaderShouldRunADailyJobOnceOnANewInstance() {
+	void rollingRestartShouldRunADailyJobOnlyOnceDespiteSeveralLeaderChanges() {
 		List<ConfigurableApplicationContext> instances = new ArrayList<>();
 		instances.add(start(DailyJob.class, "old", "macula.gossip.leader.minimum-nodes=3"));
 		instances.add(start(DailyJob.class, "old", "macula.gossip.leader.minimum-nodes=3"));
@@ -85,25 +85,27 @@ class LeaderDeploymentTests {
 	}
 
 	@Test
-	void whenAJobOutlastsTheHandoverTheSuccessorShouldStartOnlyItsOtherJobs() {
+	void whenAJobIsStillRunningOnTheOldLeaderNewLeaderShouldStartOnlyTheOtherJobs() {
 		ConfigurableApplicationContext first = start(LongJob.class, "first", "spring.task.scheduling.pool.size=2");
 		Awaitility.await().until(() -> runs.contains("long begins on first"));
 		awaitFollower(start(LongJob.class, "second", "spring.task.scheduling.pool.size=2"));
 		CompletableFuture<Void> closed = CompletableFuture.runAsync(first::close);
-		// Shorter than the 20 s after which a handover stops waiting for a job
+		// The handover must not wait for the long job, so time out before the handover
+		// timeout (20 s)
 		Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> runs.contains("short on second"));
 		assertThat(closed).isNotDone();
 		Awaitility.await().during(Duration.ofSeconds(1)).until(() -> !runs.contains("long begins on second"));
 
 		mayEnd.release();
-		// Shorter than the 20 s after which the shutdown stops waiting for a job
+		// The job must start as soon as it ends on the old leader, so time out before the
+		// old leader's shutdown timeout (20 s)
 		Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> runs.contains("long begins on second"));
 		assertThat(runs).containsSubsequence("long ends on first", "long begins on second");
 		closed.join();
 	}
 
 	@Test
-	void whenABeanWasRefreshedShouldCatchUpOnTheCurrentBeanAndNotRetainOldOnes() {
+	void whenAJobBeanWasRefreshedNewLeaderShouldRunTheSkippedJobOnTheLatestBean() {
 		ConfigurableApplicationContext first = start(RefreshedJob.class, "first");
 		Awaitility.await().until(() -> runs.size() == 1);
 		ApplicationContext second = start(RefreshedJob.class, "second");
@@ -115,7 +117,7 @@ class LeaderDeploymentTests {
 			generations.add(second.getBean(Generation.class).reference());
 		}
 		awaitSkipped(second, 4);
-		// Each poll pauses both nodes for a garbage collection
+		// Poll slowly, because each System.gc() call pauses both nodes
 		Awaitility.await().pollInterval(Duration.ofMillis(100)).until(() -> {
 			System.gc();
 			return generations.get(0).get() == null && generations.get(1).get() == null;
@@ -125,7 +127,7 @@ class LeaderDeploymentTests {
 	}
 
 	@Test
-	void whenARegularRunIsDueDuringACatchUpRunOnOneThreadShouldSkipIt() {
+	void whenSchedulerHasOneThreadShouldSkipAScheduledRunThatFallsDueDuringACatchUpRun() {
 		ApplicationContext context = start(DelayedJob.class, "only");
 		Awaitility.await().until(() -> runs.size() == 1);
 		double skipped = skipped(context);
@@ -136,7 +138,7 @@ class LeaderDeploymentTests {
 	}
 
 	@Test
-	void whenTwoBeansHaveOneTypeShouldTreatThemAsTwoJobs() {
+	void twoBeansOfTheSameClassShouldCountAsSeparateJobs() {
 		ApplicationContext first = start(TwoJobs.class, "first");
 		awaitLeader(List.of(first));
 		ApplicationContext second = start(TwoJobs.class, "second");
@@ -148,7 +150,7 @@ class LeaderDeploymentTests {
 	}
 
 	@Test
-	void whenARunIsCaughtUpShouldUseSpringsSchedulerErrorHandlerObservationAndAdvice() {
+	void catchUpOfASkippedJobShouldUseTheSameSpringInfrastructureAsAScheduledRun() {
 		ApplicationContext context = start(ConfiguredScheduling.class, "only");
 		awaitRuns("async on task-1", "failing on custom-1", "handled broken");
 		assertThat(context.getBean(MeterRegistry.class)

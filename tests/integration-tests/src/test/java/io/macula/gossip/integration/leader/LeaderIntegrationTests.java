@@ -39,7 +39,7 @@ class LeaderIntegrationTests {
 	}
 
 	@Test
-	void whenInstancesRestartCrashAndFreezeTheJobShouldRunOnOneAtATime() throws Exception {
+	void whenInstancesRestartCrashOrFreezeJobShouldRunOnOnlyOneInstanceAtATime() throws Exception {
 		Instance first = this.cluster.launch(LEADER);
 		awaitJob(first);
 		Instance second = follower(first);
@@ -56,7 +56,7 @@ class LeaderIntegrationTests {
 			.sorted(Comparator.comparingLong((run) -> run[0]))
 			.toList();
 		for (int i = 1; i < runs.size(); i++) {
-			assertThat(runs.get(i)[0]).as("run %d starts after the previous run has ended", i)
+			assertThat(runs.get(i)[0]).as("job execution %d starts after the previous execution has ended", i)
 				.isGreaterThan(runs.get(i - 1)[1]);
 		}
 		assertThat(runs(fourth)).isEmpty();
@@ -71,7 +71,7 @@ class LeaderIntegrationTests {
 
 	@Test
 	@Requires(Lan.Possible.class)
-	void whenPartitionedOnlyTheSideWithTheMinimumShouldHaveALeader() throws Exception {
+	void whenNetworkIsPartitionedOnlyTheSideThatReachesMinimumNodesShouldHaveALeader() throws Exception {
 		try (Lan lan = new Lan(3)) {
 			List<Instance> instances = IntStream.rangeClosed(1, 3)
 				.mapToObj((host) -> this.cluster.launch(lan, host, LEADER, "macula.gossip.leader.minimum-nodes=2"))

@@ -34,7 +34,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for which {@code @LeaderOnly} methods run around a start and a handover.
+ * Tests for which {@code @LeaderOnly} methods run when an instance starts or the leader
+ * changes.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class LeaderJobTests {
@@ -49,7 +50,7 @@ class LeaderJobTests {
 	}
 
 	@Test
-	void whenAnInstanceBecomesTheLeaderShouldCatchUpEachFirstRunOnce(CapturedOutput output) {
+	void newLeaderShouldRunEachJobThatItSkippedAtStartUpExactlyOnce(CapturedOutput output) {
 		ApplicationContext first = this.cluster.start("orders", Jobs.class, LEADER);
 		awaitRuns(first, "construct", "daily on scheduling-1", "ready", "runner");
 		assertThat(first.getBean(MeterRegistry.class).get("macula.gossip.leader.skipped").functionCounter().count())
@@ -61,13 +62,13 @@ class LeaderJobTests {
 		first.getBean(Leadership.class).yield();
 		awaitRuns(second, "construct", "daily on scheduling-1", "ready", "runner");
 		second.getBean(Leadership.class).yield();
-		// Shorter than the handover timeout of 20 s
+		// The handover must be prompt, so time out before the handover timeout (20 s)
 		Awaitility.await().atMost(Duration.ofSeconds(10)).until(first.getBean(Leadership.class)::isLeader);
 		awaitRuns(first, "construct", "daily on scheduling-1", "ready", "runner");
 	}
 
 	@Test
-	void whenTheNextRunIsDueDuringACatchUpRunShouldNotOverlap() {
+	void scheduledRunShouldNotOverlapACatchUpRunOfTheSameJob() {
 		SlowJob job = this.cluster.start("orders", SlowJob.class, LEADER, "spring.task.scheduling.pool.size=4")
 			.getBean(SlowJob.class);
 		Awaitility.await().until(() -> job.log().size() >= 4);
@@ -75,24 +76,25 @@ class LeaderJobTests {
 	}
 
 	/**
-	 * With an interval of 30 s, the new instance would need a minute if it waited for its
-	 * joining period to end.
+	 * The second instance announces itself every 30 s, so it would spend 60 s looking for
+	 * other nodes after start-up. It must take over without waiting that long.
 	 */
 	@Test
-	void whenTheLeaderStopsWhileItsSuccessorIsJoiningShouldHandOverAtOnce() {
+	void whenLeaderStopsWhileItsSuccessorIsStillJoiningShouldHandOverLeadershipImmediately() {
 		ConfigurableApplicationContext first = this.cluster.start("orders", Jobs.class, LEADER);
 		Awaitility.await().until(first.getBean(Leadership.class)::isLeader);
 		Leadership second = this.cluster.start("orders", Jobs.class, LEADER, "macula.gossip.interval=30s")
 			.getBean(Leadership.class);
-		// Shorter than the next announcement of the new instance, after 30 s
+		// The new instance must learn the leader before its next announcement (30 s)
 		Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> second.getLeader().isPresent());
 		first.close();
-		// Shorter than the handover timeout (20 s) and the joining period (60 s)
+		// The new instance must not wait for the handover timeout (20 s), or until it has
+		// finished looking for other nodes (60 s)
 		Awaitility.await().atMost(Duration.ofSeconds(10)).until(second::isLeader);
 	}
 
 	@Test
-	void whenTheOldestInstanceCanNeverReachItsMinimumShouldElectAnother() {
+	void whenOldestInstanceCannotReachItsMinimumNodesShouldElectANewerInstance() {
 		ApplicationContext laptop = this.cluster.start("orders", Jobs.class, LEADER,
 				"macula.gossip.leader.minimum-nodes=1000", "macula.gossip.interval=100ms");
 		awaitRuns(laptop, "construct");
@@ -100,7 +102,7 @@ class LeaderJobTests {
 	}
 
 	@Test
-	void whenANodeHasLeftShouldNotCountItAsConnecting() {
+	void whenTheOnlyOtherNodeHasLeftIsConnectingShouldReturnFalse() {
 		GossipClusterService service = this.cluster.start("orders", Jobs.class, LEADER)
 			.getBean(GossipClusterService.class);
 		this.cluster.start("orders", Jobs.class, LEADER).close();
@@ -110,7 +112,7 @@ class LeaderJobTests {
 	}
 
 	@Test
-	void whenTheApplicationHasNoNameShouldWarnForEachFeature(CapturedOutput output) {
+	void whenApplicationHasNoNameShouldWarnForEachFeatureThatNeedsTheName(CapturedOutput output) {
 		this.cluster
 			.start("", Jobs.class, LEADER, "macula.gossip.cache.names=*", "spring.main.web-application-type=servlet")
 			.getBean(ClusterEventPublisher.class)

@@ -61,7 +61,8 @@ class LeaderPauseIntegrationTests {
 		this.leader.signal("CONT");
 		this.leader.awaitAnswer("leader", this.follower.name());
 		assertThat(this.leader.printed("released")).isEmpty();
-		// Only the run that was in progress during the pause may finish
+		// The old leader may finish the job execution that the pause interrupted, but
+		// must not start a new execution
 		Awaitility.await().during(Duration.ofSeconds(1)).until(() -> this.leader.printed("job").size() <= runs + 1);
 	}
 
@@ -93,12 +94,13 @@ class LeaderPauseIntegrationTests {
 	}
 
 	/**
-	 * {@code -Dgossip.test.stops} sets how many followers are stopped.
+	 * The system property {@code gossip.test.stops} sets how many times the test starts
+	 * and stops a follower.
 	 */
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	@Timeout(1200)
-	void whenAFollowerStopsWhileTheLeaderIsPausedShouldKeepTheLeader(boolean traffic) throws InterruptedException {
+	void whenAFollowerStopsWhileTheLeaderIsPausedLeadershipShouldNotChange(boolean traffic) throws InterruptedException {
 		this.leader = this.cluster.launch(LEADER, LONG_PROBE_TIMEOUT);
 		this.leader.awaitAnswer("leader", this.leader.name());
 		if (traffic) {

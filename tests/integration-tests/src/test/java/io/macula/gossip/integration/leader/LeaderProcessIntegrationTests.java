@@ -25,14 +25,15 @@ class LeaderProcessIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "yield-and-exit", "exit-in-job" })
-	void whenAListenerOrAJobCallsSystemExitShutdownShouldNotWaitForIt(String command) throws Exception {
+	void whenAListenerOrJobCallsSystemExitShutdownShouldNotWaitForTheCallingThread(String command) throws Exception {
 		try (Cluster cluster = new Cluster()) {
 			Instance first = cluster.launch(LEADER);
 			first.awaitAnswer("leader", first.name());
 			Instance second = cluster.launch(LEADER);
 			second.awaitAnswer("leader", first.name());
 			first.writeLine(command);
-			// A handover that waited for the exiting thread would take 20 s
+			// Time out before 20 s, which is how long the shutdown would take if it
+			// waited for the thread that called System.exit
 			Awaitility.await().atMost(Duration.ofSeconds(15)).until(() -> !first.isAlive());
 			second.awaitAnswer("leader", second.name());
 			assertThat(first.log()).contains("has left").doesNotContain("has not returned");
@@ -40,7 +41,7 @@ class LeaderProcessIntegrationTests {
 	}
 
 	@Test
-	void whenTheLeaderRestartsUnderItsNameShouldReportTheSkippedListener() throws Exception {
+	void whenLeaderRestartsWithTheSameNameFollowerShouldWarnThatItSkippedTheNodeDownListener() throws Exception {
 		String[] settings = { LEADER, "macula.gossip.leader.minimum-nodes=2",
 				"macula.gossip.node-name=orders-0@127.0.0.1" };
 		try (Cluster cluster = new Cluster()) {
@@ -49,8 +50,8 @@ class LeaderProcessIntegrationTests {
 			Instance second = cluster.launch(Arrays.copyOf(settings, 2));
 			second.awaitAnswer("members", 2);
 			second.awaitAnswer("leader", first.name());
-			// Alone, the second instance is below the minimum and cannot lead, so it must
-			// defer the listener call
+			// On its own, the second instance does not reach minimum-nodes and cannot
+			// lead. It must therefore defer the call to its NodeDownEvent listener.
 			first.kill();
 			second.awaitAnswer("leader", "none");
 			cluster.launch(settings).awaitAnswer("members", 2);
@@ -63,7 +64,7 @@ class LeaderProcessIntegrationTests {
 
 	@Test
 	@Requires(Lan.Possible.class)
-	void whenAFollowersAddressChangesShouldNotLead() throws Exception {
+	void followerShouldNotBecomeLeaderWhenItsAddressChanges() throws Exception {
 		try (Lan lan = new Lan(2); Cluster cluster = new Cluster()) {
 			Instance first = cluster.launch(lan, 1, LEADER);
 			first.awaitAnswer("leader", first.name());

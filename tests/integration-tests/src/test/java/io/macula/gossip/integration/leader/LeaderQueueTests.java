@@ -70,7 +70,7 @@ class LeaderQueueTests {
 	}
 
 	@Test
-	void handoversShouldLoseNoMessage() {
+	void leaderChangesShouldLoseNoQueueMessages() {
 		ApplicationContext first = this.cluster.start("orders", Orders.class, ENABLED);
 		Awaitility.await().until(first.getBean(Leadership.class)::isLeader);
 		ConfigurableApplicationContext second = this.cluster.start("orders", Orders.class, ENABLED);
@@ -99,7 +99,8 @@ class LeaderQueueTests {
 	}
 
 	private static void sendUntil(List<Integer> sent, BooleanSupplier done) {
-		// Shorter than the 20 s after which a handover stops waiting for a listener
+		// Time out before the handover timeout (20 s), so that a stuck listener fails the
+		// test
 		Awaitility.await().atMost(Duration.ofSeconds(10)).pollInterval(Duration.ofMillis(10)).until(() -> {
 			new JmsTemplate(CONNECTIONS).convertAndSend("orders", sent.size());
 			sent.add(sent.size());
@@ -115,8 +116,8 @@ class LeaderQueueTests {
 		private final List<Integer> received = new CopyOnWriteArrayList<>();
 
 		/**
-		 * Like Spring Boot's own factory with
-		 * {@code spring.jms.listener.auto-startup=false}.
+		 * Create a factory whose listener containers do not start automatically, as
+		 * Spring Boot does with {@code spring.jms.listener.auto-startup=false}.
 		 */
 		@Bean
 		static DefaultJmsListenerContainerFactory jmsListenerContainerFactory() {

@@ -50,8 +50,8 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests for {@code @LeaderOnly} start-up tasks, and for the reports of runs that no
- * instance executed.
+ * Tests for {@code @LeaderOnly} start-up tasks, and for the warnings about jobs that were
+ * due but ran on no instance.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class LeaderRuleTests {
@@ -75,7 +75,7 @@ class LeaderRuleTests {
 	}
 
 	@Test
-	void whenAnOldInstanceLeadsDuringADeploymentShouldStillRunTheNewTasks(CapturedOutput output) {
+	void whenOldVersionLeadsDuringADeploymentNewVersionShouldStillRunItsStartUpTasksLater(CapturedOutput output) {
 		ConfigurableApplicationContext first = start(Migration.class, "v1");
 		ConfigurableApplicationContext second = start(Migration.class, "v1");
 		start(Migration.class, "v2", "cron=* * * * * *");
@@ -90,7 +90,7 @@ class LeaderRuleTests {
 	}
 
 	@Test
-	void whenTheLeaderIsLostDuringARunnerSuccessorShouldRunAllRunnersInOrder() {
+	void whenLeaderIsLostDuringACommandLineRunnerNewLeaderShouldRunAllRunnersInOrder() {
 		ApplicationContext first = start(Runners.class, "old");
 		ApplicationContext second = start(Runners.class, "blocked");
 		start(Runners.class, "new");
@@ -101,11 +101,12 @@ class LeaderRuleTests {
 	}
 
 	@Test
-	void whenTheOldLeaderIsStillInARunnerSuccessorShouldWaitAndKeepTheOrder() {
+	void whenOldLeaderIsStillExecutingACommandLineRunnerNewLeaderShouldWaitForThatRunner() {
 		ApplicationContext first = start(Runners.class, "blocked");
 		start(Runners.class, "new");
 		first.getBean(Leadership.class).yield();
-		// Shorter than the 20 s after which a handover stops waiting for a job
+		// The new leader must start its first runner without waiting for the handover
+		// timeout (20 s)
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.during(Duration.ofMillis(500))
@@ -115,8 +116,9 @@ class LeaderRuleTests {
 	}
 
 	@Test
-	void whenAStartUpTaskIsInterruptedByTheShutdownShouldLogOneLine(CapturedOutput output) {
-		// With a custom Leadership bean, the shutdown does not wait for jobs
+	void whenShutdownInterruptsAStartUpTaskShouldLogOneLineWithoutAStackTrace(CapturedOutput output) {
+		// With a custom Leadership bean, the shutdown interrupts the task instead of
+		// waiting for it
 		Leadership leadership = mock(Leadership.class);
 		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
 			context.registerBean(Leadership.class, () -> leadership);
@@ -131,7 +133,7 @@ class LeaderRuleTests {
 	}
 
 	@Test
-	void whenTheThreadThatSubscribedToAReactiveJobClosesTheContextShouldWaitForTheJob() {
+	void closingTheContextShouldWaitForAReactiveJobStartedOnTheSameThread() {
 		ConfigurableApplicationContext context = start(Reactive.class, "only");
 		CompletableFuture<Long> job = context.getBean(Reactive.class).run().toFuture();
 		context.close();
@@ -139,7 +141,7 @@ class LeaderRuleTests {
 	}
 
 	@Test
-	void whenACronRunWasDueWithoutALeaderShouldWarnAndCountIt(CapturedOutput output) {
+	void whenACronJobWasDueWhileThereWasNoLeaderShouldReportTheMissedRuns(CapturedOutput output) {
 		String[] properties = { "cron=* * * * * *", "macula.gossip.leader.minimum-nodes=2" };
 		ApplicationContext first = launch(Migration.class, "first", properties);
 		Awaitility.await().until(() -> count(first, "skipped") >= 5);
@@ -161,13 +163,14 @@ class LeaderRuleTests {
 	}
 
 	@Test
-	void whenTheMulticasterIsAsynchronousShouldWaitForTheRevokedListener(CapturedOutput output) {
+	void whenMulticasterIsAsynchronousHandoverShouldStillWaitForTheLeadershipRevokedListener(CapturedOutput output) {
 		ApplicationContext first = start(AsynchronousEvents.class, "first", "cron=* * * * * *");
 		Leadership second = start(AsynchronousEvents.class, "second", "cron=* * * * * *").getBean(Leadership.class);
 		first.getBean(Leadership.class).yield();
 		Awaitility.await().during(Duration.ofMillis(2500)).until(() -> !second.isLeader());
 		release.complete(null);
-		// Shorter than the 20 s after which a handover stops waiting for a listener
+		// The handover must finish as soon as the listener returns, so time out before
+		// the handover timeout (20 s)
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.untilAsserted(() -> assertThat(output.getOut()).containsPattern("WARN.*were missed"));

@@ -46,9 +46,9 @@ class LeaderTests {
 	}
 
 	@Test
-	void whenTheLeaderYieldsOrIsNotReadyShouldHandOver() {
-		// Neither instance can lead "orders": one has leadership disabled, and the other
-		// is a different application
+	void whenLeaderYieldsOrStopsBeingReadyShouldHandOverLeadership() {
+		// The first two instances must not become the leader of "orders": the first has
+		// leadership disabled, and the second belongs to a different application
 		this.cluster.start("orders", Application.class);
 		ApplicationContext billing = this.cluster.start("billing", Application.class, LEADER);
 		ApplicationContext first = this.cluster.start("orders", Application.class, LEADER, "spring.jmx.enabled=true",
@@ -74,7 +74,7 @@ class LeaderTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "macula.gossip.leader.enabled=false", "macula.gossip.enabled=false" })
-	void whenLeadershipIsDisabledTheAnnotationShouldFailAtStartUp(String property) {
+	void whenLeaderOnlyIsUsedWithLeadershipDisabledShouldFailAtStartUp(String property) {
 		runner(Job.class).withPropertyValues(property)
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
@@ -85,14 +85,14 @@ class LeaderTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { PrivateJob.class, JobWithResult.class })
-	void whenAMethodCannotBeSkippedShouldFailAtStartUp(Class<?> job) {
+	void whenALeaderOnlyMethodIsPrivateOrReturnsAPrimitiveShouldFailAtStartUp(Class<?> job) {
 		runner(job).run((context) -> assertThat(context).getFailure()
 			.rootCause()
 			.hasMessageContainingAll("@LeaderOnly", job.getSimpleName()));
 	}
 
 	@Test
-	void whenTheMinimumIsNotPositiveShouldFailAtStartUp() {
+	void whenMinimumNodesIsNotPositiveShouldFailAtStartUp() {
 		runner(Job.class).withPropertyValues("macula.gossip.leader.minimum-nodes=0")
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
@@ -108,7 +108,8 @@ class LeaderTests {
 	}
 
 	/**
-	 * Wait until Spring Integration has started the leader's role.
+	 * Wait until the instance is the leader and Spring Integration has started the
+	 * endpoint that has the {@code leader} role.
 	 */
 	private static void awaitLeader(ApplicationContext context) {
 		Awaitility.await()

@@ -53,7 +53,7 @@ class LostLinkIntegrationTests {
 	@ParameterizedTest
 	@CsvSource({ "2,off,false", "2,off,true", "2,preferred,false", "2,preferred,true", "3,off,false", "3,off,true",
 			"3,preferred,false", "3,preferred,true" })
-	void whenTheLeadersLinksAreResetShouldKeepTheLeader(int size, String encryption, boolean seeds) {
+	void whenTheLeadersLinksAreResetLeadershipShouldNotChange(int size, String encryption, boolean seeds) {
 		if (seeds) {
 			this.lan.run("no-multicast", "all");
 		}
@@ -61,13 +61,14 @@ class LostLinkIntegrationTests {
 				"macula.gossip.peers=" + (seeds ? "10.77.0.1,10.77.0.2" : ""));
 		Instance leader = instances.get(0);
 		List<Instance> followers = instances.subList(1, size);
-		// A seed that starts slowly causes a warning, so only later warnings count
+		// A configured peer that starts slowly causes a warning. Count the warnings so
+		// far, so that only new warnings fail the test.
 		List<Long> warnings = countWarnings(instances);
 		awaitPortOfLeader(instances.get(size - 1));
 		for (int round = 1; round <= ROUNDS; round++) {
 			int resets = round;
-			// A link must last for 1 s before a reset, or the node is not dialled again
-			// at once
+			// Wait before the reset, because a node redials immediately only if the lost
+			// link was at least 1 s old
 			Awaitility.await()
 				.during(Duration.ofMillis(1200))
 				.until(() -> leader.ask("members").equals(String.valueOf(size)));
@@ -87,13 +88,13 @@ class LostLinkIntegrationTests {
 
 	@Test
 	@Tag("gate")
-	void followerShouldNotLeadAfterALinkResetButTakeOverAtOnceAfterACrash() throws Exception {
+	void followerShouldTakeOverAfterALeaderCrashButNotAfterALinkReset() throws Exception {
 		resetAndCrash(start(2, DEBUG));
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "macula", "libcluster" })
-	void whenTheClusterIsOpenFollowerShouldLeadAfterACrashButNotAfterALinkReset(String protocol) throws Exception {
+	void whenClusterHasNoSecretFollowerShouldTakeOverAfterALeaderCrashButNotAfterALinkReset(String protocol) throws Exception {
 		String[] open = { LEADER, DEBUG, "macula.gossip.trust-open-cluster=true",
 				"macula.gossip.protocol=" + protocol };
 		Instance leader = this.cluster.launchOpen(this.lan, 1, open);
@@ -104,7 +105,7 @@ class LostLinkIntegrationTests {
 	}
 
 	@Test
-	void whenOnlyTheLeaderHasAKeyFollowerShouldCauseNoWarningAndTakeOverAtOnce() throws Exception {
+	void whenOnlyTheLeaderHasASecretFollowerShouldStillTakeOverImmediatelyAfterALeaderCrash() throws Exception {
 		Instance leader = this.cluster.launch(this.lan, 1, LEADER, "macula.gossip.distribution.accepted-cookies=macula",
 				"macula.gossip.trust-open-cluster=true");
 		leader.awaitAnswer("leader", leader.name());
@@ -139,7 +140,7 @@ class LostLinkIntegrationTests {
 	}
 
 	@Test
-	void whenTheLeaderStopsWithAMinimumOfTwoShouldGrantItsSuccessorOnce() throws Exception {
+	void whenLeaderStopsAndMinimumNodesIsTwoSuccessorShouldBecomeLeaderExactlyOnce() throws Exception {
 		String[] settings = { LEADER, DEBUG, "macula.gossip.leader.minimum-nodes=2" };
 		List<Instance> hosts = new ArrayList<>();
 		for (int host = 1; host <= 3; host++) {
@@ -158,7 +159,7 @@ class LostLinkIntegrationTests {
 	}
 
 	@Test
-	void whenFirewallsDropTheLinkPortShouldWarnOnceAndStayUp() throws Exception {
+	void whenFirewallsBlockTheLinkPortShouldWarnOnceAndStayHealthy() throws Exception {
 		this.lan.run("firewall", 1, "45892", "22");
 		this.lan.run("firewall", 2, "45892", "22");
 		Instance first = this.cluster.launch(this.lan, 1, LEADER);
@@ -167,7 +168,8 @@ class LostLinkIntegrationTests {
 		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> first.log().contains(warning));
 		assertThat(first.ask("warnings")).contains(warning, "TCP port 9200", "macula.gossip.distribution.port");
 		assertThat(first.ask("health")).contains("status=UP");
-		// A link needs only one direction, so one remaining firewall does no harm
+		// Restore only the first host's firewall. The nodes can then link, because it is
+		// enough for one node to accept connections.
 		this.lan.run("heal");
 		this.lan.run("firewall", 1, "45892", "22");
 		first.awaitAnswer("members", 2);

@@ -70,7 +70,7 @@ class QuartzRecipeTests {
 	}
 
 	@Test
-	void whenTheStoreIsClusteredEitherInstanceShouldControlTheJob() throws SchedulerException {
+	void whenQuartzJobStoreIsClusteredAnyInstanceShouldBeAbleToPauseAndResumeTheJob() throws SchedulerException {
 		Scheduler first = startClustered("always");
 		Scheduler second = startClustered("never");
 		schedule(first);
@@ -83,7 +83,7 @@ class QuartzRecipeTests {
 	}
 
 	@Test
-	void whenTheStoreIsInMemoryAFollowerShouldControlTheJobThroughAnEvent() throws SchedulerException {
+	void whenQuartzJobStoreIsInMemoryFollowerShouldPauseAndResumeTheJobThroughAClusterEvent() throws SchedulerException {
 		ApplicationContext leader = startInMemory("first");
 		ApplicationContext follower = startInMemory("second");
 		assertThat(leader.getBean(Leadership.class).isLeader()).isTrue();
