@@ -23,8 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for replacing a seed with one at a new address, on a network without multicast.
- * The remaining nodes still resolve the seed's name to the old address.
+ * Tests for replacing a seed node (a node listed in {@code macula.gossip.peers}) on a
+ * network without multicast. The replacement has a new address, but the remaining nodes
+ * still resolve the seed's host name to the old address.
  */
 @Tag("slow")
 @Requires(Lan.Possible.class)
@@ -48,7 +49,7 @@ class SeedReplacementIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2 })
-	void whenOneOfTwoSeedsIsReplacedShouldKeepOneLeader(int replaced) throws Exception {
+	void whenOneOfTwoSeedNodesIsReplacedClusterShouldKeepASingleLeader(int replaced) throws Exception {
 		this.lan.run("no-multicast", "all");
 		Instance leader = launch(3, 1, 2);
 		List<Instance> seeds = List.of(launch(1, 1, 2), launch(2, 1, 2));
@@ -64,7 +65,7 @@ class SeedReplacementIntegrationTests {
 	}
 
 	@Test
-	void whenTheOnlySeedIsReplacedShouldWarnOfTwoLeaders() throws Exception {
+	void whenTheOnlySeedNodeIsReplacedShouldWarnThatTwoInstancesWereLeading() throws Exception {
 		this.lan.run("no-multicast", "all");
 		Instance seed = launch(1, 1);
 		Instance survivor = launch(2, 1);

@@ -69,7 +69,8 @@ class SilentPeerTests {
 			.during(Duration.ofSeconds(3))
 			.until(() -> instances.stream().noneMatch(Leadership::isLeader));
 		setPeers(this.first, this.second);
-		// Shorter than the minute after which a node stops waiting for silent peers
+		// Time out before 60 s, after which an instance would lead even if no peer had
+		// responded
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.until(() -> instances.stream().allMatch((each) -> each.getLeader().isPresent()));
@@ -77,9 +78,10 @@ class SilentPeerTests {
 	}
 
 	@Test
-	void whenAnInstanceIsAmongItsPeersShouldLeadWithoutAResponse() {
+	void whenPeerListContainsTheInstanceItselfShouldLeadWithoutWaitingForOtherPeers() {
 		setPeers(this.first, this.second);
-		// Shorter than the minute after which a node stops waiting for silent peers
+		// Time out before 60 s, after which an instance would lead even if no peer had
+		// responded
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.until(start(this.first, LEADER).getBean(Leadership.class)::isLeader);
@@ -96,7 +98,7 @@ class SilentPeerTests {
 	}
 
 	@Test
-	void whenAPeerIsSilentShouldWarnOnceButNotYetInAKubernetesPod(CapturedOutput output) {
+	void warningAboutUnresponsivePeersShouldBeLoggedOnceAndDelayedOnKubernetes(CapturedOutput output) {
 		ApplicationContext pod = start(this.first, "spring.main.cloud-platform=kubernetes", "HOSTNAME=orders-0",
 				"spring.main.web-application-type=servlet", "management.endpoints.web.exposure.include=*");
 		start(this.second);
@@ -112,7 +114,7 @@ class SilentPeerTests {
 	}
 
 	@Test
-	void whenNoPeerRespondsShouldCompleteThePublishResultAndWarnAtShutdown(CapturedOutput output) {
+	void whenNoPeerRespondsShouldWarnAtShutdownThatEventsReachedNoOtherNode(CapturedOutput output) {
 		ApplicationContext lone = start(this.first);
 		assertThat(lone.getBean(ClusterEventPublisher.class).publish(new Ping(1)))
 			.succeedsWithin(Duration.ofSeconds(20))
@@ -123,7 +125,7 @@ class SilentPeerTests {
 	}
 
 	@Test
-	void whenAPeerRespondsLateShouldStillDeliverTheHeldEvents(CapturedOutput output) {
+	void whenAPeerJoinsLateShouldDeliverEventsPublishedBeforeItJoined(CapturedOutput output) {
 		start(this.first).getBean(ClusterEventPublisher.class).publish(new Ping(1)).join();
 		ApplicationContext late = start(this.second);
 		setPeers(this.first, this.second);
@@ -133,7 +135,7 @@ class SilentPeerTests {
 	}
 
 	@Test
-	void whenNothingWasPublishedShouldStopWithoutAWarning(CapturedOutput output) {
+	void whenNothingWasPublishedShouldNotWarnOfUndeliveredEventsAtShutdown(CapturedOutput output) {
 		start(this.first, "macula.gossip.cache.names=prices");
 		this.cluster.close();
 		assertThat(output.getOut()).doesNotContain("reached no other node");
