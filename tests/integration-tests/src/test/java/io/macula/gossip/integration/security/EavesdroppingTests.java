@@ -53,7 +53,7 @@ class EavesdroppingTests {
 
 	@ParameterizedTest
 	@CsvSource({ "preferred,false", "off,true" })
-	void whenTrafficIsCapturedShouldShowContentOnlyWithoutEncryption(String encryption, boolean readable)
+	void capturedLinkTrafficShouldBeReadableOnlyIfEncryptionIsOff(String encryption, boolean readable)
 			throws IOException {
 		String property = "macula.gossip.distribution.encryption=" + encryption;
 		ApplicationContext sender = start(property);
@@ -66,7 +66,7 @@ class EavesdroppingTests {
 	}
 
 	@Test
-	void whenAByteIsFlippedShouldCloseTheLinkAndDeliverNothingAltered() throws IOException {
+	void whenEncryptedTrafficIsAlteredShouldCloseTheLinkWithoutDeliveringTheEvent() throws IOException {
 		ApplicationContext sender = start();
 		Application receiver = start().getBean(Application.class);
 		AtomicBoolean flipped = new AtomicBoolean();
@@ -79,7 +79,7 @@ class EavesdroppingTests {
 		ClusterEventPublisher events = sender.getBean(ClusterEventPublisher.class);
 		assertThat(events.publish(new Note(TEXT)).join().delivered()).isEmpty();
 		Awaitility.await().until(receiver.down::get);
-		// Each poll publishes an event
+		// Publish until the link is back. Poll slowly, because each poll sends an event.
 		Awaitility.await()
 			.pollInterval(Duration.ofMillis(100))
 			.until(() -> !events.publish(new Note("later")).join().delivered().isEmpty());
@@ -99,7 +99,7 @@ class EavesdroppingTests {
 			.getBean(GossipClusterService.class);
 		this.cluster.startUnconnected("orders", Application.class, behindAProxy());
 		Awaitility.await().until(() -> firstBytes.size() >= 6);
-		assertThat(firstBytes).as("every record is a TLS handshake (22) or a TLS alert (21)")
+		assertThat(firstBytes).as("all traffic through the proxy starts with a TLS record type: handshake (22) or alert (21)")
 			.isSubsetOf((byte) 22, (byte) 21);
 		assertThat(first.getConnected()).isEmpty();
 	}

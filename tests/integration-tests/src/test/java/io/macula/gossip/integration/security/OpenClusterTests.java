@@ -33,7 +33,7 @@ class OpenClusterTests {
 	}
 
 	@Test
-	void whenTheClusterIsOpenWarningShouldListOnlyTheApplicationsHandlers(CapturedOutput output) {
+	void warningAboutUnprotectedHandlersShouldListOnlyTheApplicationsOwnHandlers(CapturedOutput output) {
 		ApplicationContext context = this.cluster.start("orders", Prices.class, NO_SECRET,
 				"macula.gossip.leader.enabled=true", "macula.gossip.phoenix.pubsub=Shop.PubSub",
 				"management.endpoints.web.exposure.include=gossip");
@@ -46,7 +46,7 @@ class OpenClusterTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "secret=another long text", "trust-open-cluster=true", "auto-startup=false" })
-	void whenNoUntrustedHostCanLinkShouldNotWarn(String property, CapturedOutput output) {
+	void whenNoUntrustedHostCanConnectShouldNotWarnAboutUnprotectedHandlers(String property, CapturedOutput output) {
 		this.cluster.startUnconnected("orders", Prices.class, NO_SECRET, "macula.gossip." + property);
 		assertThat(output).doesNotContain("can call the handlers");
 	}
