@@ -71,7 +71,7 @@ class ActuatorTests {
 	}
 
 	@Test
-	void whenAloneShouldBeHealthy() {
+	void whenNoOtherNodeIsConnectedHealthShouldBeUp() {
 		JsonContent json = get("/actuator/health");
 		assertThat(json).extractingPath("$.components.gossip.status").isEqualTo("UP");
 		assertThat(json).extractingPath("$.components.gossip.details.connected").isEqualTo(0);

@@ -15,7 +15,7 @@ public final class BridgeNetwork implements AutoCloseable {
 
 	/**
 	 * Create a network that allows static addresses. Docker requires an explicit subnet
-	 * for that, so a temporary network finds a free one.
+	 * for static addresses, so first create a temporary network to find a free subnet.
 	 */
 	public BridgeNetwork() {
 		try (Network free = Network.newNetwork()) {
@@ -47,7 +47,8 @@ public final class BridgeNetwork implements AutoCloseable {
 	}
 
 	/**
-	 * Return a free address, far beyond those that Docker assigns first.
+	 * Return an address that differs from the given address and ends in 200 or 201. It is
+	 * free, because Docker assigns low addresses first.
 	 */
 	public String unusedAddress(String used) {
 		String prefix = this.subnet.replaceFirst("\\d+/\\d+$", "");

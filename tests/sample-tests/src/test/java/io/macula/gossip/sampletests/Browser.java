@@ -27,8 +27,9 @@ public final class Browser implements AutoCloseable {
 	private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
 	/**
-	 * Selenium warns about an unknown DevTools version at each start. The field keeps the
-	 * logger, and so its level, from being garbage collected.
+	 * The logger is turned off, because Selenium warns about an unknown DevTools version
+	 * at each start. This field prevents the logger from being garbage collected, which
+	 * would reset its level.
 	 */
 	private static final Logger devTools = Logger.getLogger("org.openqa.selenium.devtools");
 
@@ -103,7 +104,7 @@ public final class Browser implements AutoCloseable {
 	}
 
 	/**
-	 * Press keys, wherever the focus is.
+	 * Send key presses to the element that has the focus.
 	 */
 	public void press(CharSequence... keys) {
 		this.driver.switchTo().activeElement().sendKeys(keys);
@@ -119,7 +120,7 @@ public final class Browser implements AutoCloseable {
 				return;
 			}
 		}
-		throw new AssertionError("Tab does not lead to " + selector);
+		throw new AssertionError("Pressing Tab 30 times did not move the focus to " + selector);
 	}
 
 	/**

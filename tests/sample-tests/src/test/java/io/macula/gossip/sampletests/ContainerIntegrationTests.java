@@ -30,7 +30,7 @@ class ContainerIntegrationTests {
 	private static final Duration TWO_INTERVALS = SampleCluster.INTERVAL.multipliedBy(2);
 
 	/**
-	 * The expected detection time: 3.3 intervals after the last announcement, plus a
+	 * The maximum time to detect an unresponsive node: 3.3 announcement intervals, plus a
 	 * second for a busy machine.
 	 */
 	private static final Duration UNRESPONSIVE_WITHIN = Duration.ofSeconds(6);
@@ -68,7 +68,7 @@ class ContainerIntegrationTests {
 	}
 
 	@Test
-	void whenOnOneNetworkShouldConnectWithoutConfiguration() {
+	void containersOnTheSameNetworkShouldConnectWithoutConfiguration() {
 		for (int i = 0; i < 3; i++) {
 			String own = this.firstNames.get(i);
 			assertThat(own).matches("sample-[0-9a-f]{5}@[0-9.]+");
@@ -83,7 +83,7 @@ class ContainerIntegrationTests {
 	}
 
 	@Test
-	void whenPausedShouldBeUnresponsiveUntilResumed() {
+	void pausedContainerShouldBeReportedAsUnresponsiveUntilItResumes() {
 		SampleContainer paused = this.cluster.get(1);
 		String name = paused.nodeName();
 		Instant pausedAt = Instant.now();
@@ -135,7 +135,7 @@ class ContainerIntegrationTests {
 	}
 
 	@Test
-	void whenDisconnectedShouldBeDownOnBothSidesUntilReconnected() {
+	void whenContainerIsDisconnectedBothSidesShouldReportEachOtherAsDownUntilItReconnects() {
 		SampleContainer lost = this.cluster.get(2);
 		String name = lost.nodeName();
 		String address = this.network.addressOf(lost);

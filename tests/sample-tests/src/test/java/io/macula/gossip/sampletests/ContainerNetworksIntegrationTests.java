@@ -58,7 +58,7 @@ class ContainerNetworksIntegrationTests {
 	}
 
 	@Test
-	void whenOneOfTwoNetworksIsLostShouldStayConnectedOverTheOther() {
+	void whenContainerLosesOneOfTwoNetworksShouldStayConnectedOverTheRemainingNetwork() {
 		this.cluster.start(withSecret(this.onLeft), withSecret(this.onRight), withSecret(this.onBoth),
 				withSecret(this.alsoOnBoth));
 		awaitAll();
@@ -84,12 +84,12 @@ class ContainerNetworksIntegrationTests {
 				&& this.cluster.sees(this.onBoth, this.onRight, this.alsoOnBoth)
 				&& this.cluster.sees(this.alsoOnBoth, this.onLeft, this.onRight, this.onBoth));
 		String otherName = this.onBoth.nodeName();
-		assertThat(otherName).as("the node is renamed after its remaining address")
+		assertThat(otherName).as("the node's new name contains its remaining address")
 			.endsWith("@" + this.right.addressOf(this.onBoth));
 		this.left.connect(this.onBoth, address);
 		backAt = Instant.now();
 		awaitAll();
-		assertThat(this.onBoth.nodeName()).as("the node keeps its new name when the first network returns")
+		assertThat(this.onBoth.nodeName()).as("the node keeps its new name after it is reconnected to the network that it lost")
 			.isEqualTo(otherName);
 		assertThat(this.onLeft.seen()).containsExactly(name + " is down: UNRESPONSIVE", otherName + " is up");
 		assertThat(this.onLeft.timeOf(otherName + " is up")).isBefore(backAt.plus(TWO_INTERVALS));
@@ -97,20 +97,20 @@ class ContainerNetworksIntegrationTests {
 		assertThat(this.alsoOnBoth.seen()).containsExactlyInAnyOrder(name + " is down: UNRESPONSIVE",
 				otherName + " is up");
 		String rightName = this.onRight.nodeName();
-		assertThat(this.onBoth.seenOf(rightName)).as("a rename closes all links")
+		assertThat(this.onBoth.seenOf(rightName)).as("a node that changes its name closes and reopens even the links on its remaining network")
 			.containsExactly(rightName + " is down: STOPPED", rightName + " is up");
 		for (SampleContainer other : List.of(this.onLeft, this.alsoOnBoth)) {
 			String linkedOverLeft = other.nodeName();
 			List<String> seen = this.onBoth.seenOf(linkedOverLeft);
 			assertThat(seen).hasSize(2).last().isEqualTo(linkedOverLeft + " is up");
 			assertThat(seen.get(0))
-				.as("the link is closed by failure detection or by the rename, whichever comes first")
+				.as("a link on the lost network closes when it times out or when the node changes its name")
 				.isIn(linkedOverLeft + " is down: STOPPED", linkedOverLeft + " is down: UNRESPONSIVE");
 		}
 	}
 
 	@Test
-	void whenClusterIsOpenShouldLinkOnlyOnTheNetworkInTheNodeName() {
+	void whenClusterHasNoSecretShouldAcceptALinkOnlyFromTheAddressInTheNodeName() {
 		this.cluster.start(this.onLeft, this.onRight, this.onBoth);
 		String refusal = "Refused a link to " + this.onBoth.nodeName() + " from " + this.right.addressOf(this.onBoth)
 				+ ": ";

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests containers without multicast, whose seed is a DNS name that resolves to all of
- * them.
+ * Tests containers on a network without multicast. Their configured peer is one DNS name
+ * that resolves to several containers.
  */
 @Requires(Docker.Available.class)
 @Requires(MulticastFilter.Possible.class)
@@ -59,13 +59,13 @@ class ContainerPeersIntegrationTests {
 			assertThat(second.seen()).containsExactly(first.nodeName() + " is up", late.nodeName() + " is up");
 			assertThat(late.seen()).containsExactlyInAnyOrder(first.nodeName() + " is up",
 					second.nodeName() + " is up");
-			assertThat(alone.seen()).as("a container without seeds finds no other node").isEmpty();
-			assertThat(alsoAlone.seen()).as("a container without seeds finds no other node").isEmpty();
+			assertThat(alone.seen()).as("a container without configured peers finds no other node").isEmpty();
+			assertThat(alsoAlone.seen()).as("a container without configured peers finds no other node").isEmpty();
 		}
 	}
 
 	@Test
-	void whenOneContainerHasOnlySeedsShouldJoinTheMulticastCluster() {
+	void containerWithoutMulticastShouldJoinAMulticastClusterThroughConfiguredPeers() {
 		SampleContainer first = new SampleContainer(this.network).withNetworkAliases(ALIAS);
 		SampleContainer second = new SampleContainer(this.network).withNetworkAliases(ALIAS);
 		this.cluster.start(first, second);
@@ -78,7 +78,7 @@ class ContainerPeersIntegrationTests {
 			assertThat(second.seen()).containsExactly(first.nodeName() + " is up", filtered.nodeName() + " is up");
 			assertThat(filtered.seen()).containsExactlyInAnyOrder(first.nodeName() + " is up",
 					second.nodeName() + " is up");
-			assertThat(filter.dropped()).as("multicast datagrams dropped to or from the filtered container")
+			assertThat(filter.dropped()).as("number of multicast datagrams that the firewall dropped")
 				.isPositive();
 		}
 	}

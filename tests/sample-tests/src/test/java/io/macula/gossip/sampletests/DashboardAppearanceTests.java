@@ -32,8 +32,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the dashboard's contrast and takes the README's screenshots. They are written to
- * {@code target/images}, and to the directory in the system property {@value #IMAGES}.
+ * Tests the dashboard's colour contrast and takes the README's screenshots. The
+ * screenshots are written to {@code target/images}, and to the directory in the system
+ * property {@value #IMAGES}.
  */
 @Requires(Chromium.class)
 @Tag("once")
@@ -67,14 +68,14 @@ class DashboardAppearanceTests {
 		this.browser.open(LinkedNodes.address(this.nodes.start("page", 0)) + "actuator/gossipdashboard");
 		for (String background : List.of("--page", "--card")) {
 			for (String text : List.of("--text", "--quiet", "--down")) {
-				assertThat(contrast(text, background)).as("contrast of %s on %s", text, background)
+				assertThat(contrast(text, background)).as("contrast ratio of the text colour %s on the background colour %s", text, background)
 					.isGreaterThanOrEqualTo(4.5);
 			}
 		}
 		for (String colour : List.of("--self", "--up", "--suspected", "--down")) {
-			assertThat(contrast("--on-colour", colour)).as("contrast of text on %s", colour)
+			assertThat(contrast("--on-colour", colour)).as("contrast ratio of text on the status colour %s", colour)
 				.isGreaterThanOrEqualTo(4.5);
-			assertThat(contrast(colour, "--card")).as("contrast of a shape in %s on a card", colour)
+			assertThat(contrast(colour, "--card")).as("contrast ratio of the status colour %s on the card background", colour)
 				.isGreaterThanOrEqualTo(3);
 		}
 		assertThat(contrast("--border", "--card")).isGreaterThanOrEqualTo(3);
@@ -82,7 +83,7 @@ class DashboardAppearanceTests {
 
 	@Test
 	@RequiresBeam
-	void whenClusterHasJavaAndErlangNodesShouldTakeScreenshots() throws Exception {
+	void screenshotsOfAJavaAndErlangClusterShouldBeSmallEnoughForTheRepository() throws Exception {
 		ConfigurableApplicationContext page = start("orders-1", "2.4.0", "a");
 		start("orders-2", "2.4.1", "b");
 		AvailabilityChangeEvent.publish(start("billing-1", "1.9.1", "a"), ReadinessState.REFUSING_TRAFFIC);
@@ -115,7 +116,7 @@ class DashboardAppearanceTests {
 		this.browser.awaitTrue("document.getAnimations().every((each) => each.playState === 'finished')");
 		byte[] image = compress(this.browser.screenshot());
 		write(Path.of("target/images"), name, image);
-		assertThat(image.length).as("%s is small enough for a repository", name).isBetween(1000, MAX_BYTES);
+		assertThat(image.length).as("size of the screenshot %s in bytes", name).isBetween(1000, MAX_BYTES);
 		String images = System.getProperty(IMAGES);
 		if (images != null) {
 			write(Path.of(images), name, image);

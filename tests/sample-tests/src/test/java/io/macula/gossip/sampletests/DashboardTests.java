@@ -80,7 +80,7 @@ class DashboardTests {
 	}
 
 	@Test
-	void whenAPodStopsNormallyShouldListItAsLeftAndNotAsMissing() {
+	void whenAPodStopsGracefullyShouldListItAsDepartedRatherThanMissing() {
 		open(this.nodes.start("page", 0));
 		String name = "orders@127.0.0.1";
 		ConfigurableApplicationContext pod = this.nodes.startNamed(name, 0, "--spring.main.cloud-platform=kubernetes",
@@ -94,7 +94,7 @@ class DashboardTests {
 	}
 
 	@Test
-	void whenNamesOrMetadataContainMarkupOrSecretsShouldEscapeAndMaskThem() {
+	void dashboardShouldEscapeMarkupAndMaskSecretsInNodeNamesAndMetadata() {
 		open(this.nodes.start("page", 0));
 		String name = "<script>window.harmed=1</script>" + "-".repeat(200) + "@127.0.0.1";
 		this.nodes.startNamed(name, 0, "--macula.gossip.metadata.version=<img src=x onerror=window.harmed=2>",
@@ -113,7 +113,7 @@ class DashboardTests {
 	}
 
 	@Test
-	void whenThereAreHundredsOfNodesShouldFilterAndKeepTheFocus() {
+	void whenAFilteredListOfHundredsOfNodesUpdatesShouldKeepTheKeyboardFocus() {
 		GossipTestNetwork network = new GossipTestNetwork();
 		try (ConfigurableApplicationContext page = new SpringApplicationBuilder(SampleApplication.class)
 			.initializers((context) -> context.getBeanFactory().registerSingleton("network", network))

@@ -142,7 +142,7 @@ class DocumentedSnippetsTests {
 	}
 
 	@Test
-	void whenSnippetIsInvalidShouldReportIt() {
+	void whenSnippetIsInvalidShouldReportTheCompilerError() {
 		assertThat(problems("@Bean\nGossipClusterService none(GossipClusterBuilder builder) {\n\treturn builder;\n}\n"))
 			.contains("incompatible types");
 		assertThat(problems("cluster.getMembers();\n")).contains("getMembers");

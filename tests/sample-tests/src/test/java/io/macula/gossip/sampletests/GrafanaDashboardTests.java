@@ -49,7 +49,9 @@ class GrafanaDashboardTests {
 	 */
 	private static final Set<String> SCRAPED = Set.of("instance", "job");
 
-	/** The values of each label of each meter. */
+	/**
+	 * The scraped label values, by meter name and then by label name.
+	 */
 	private final Map<String, Map<String, Set<String>>> served = new HashMap<>();
 
 	private final DocumentContext dashboard;
@@ -110,7 +112,7 @@ class GrafanaDashboardTests {
 	}
 
 	@Test
-	void everyMeterShouldBeShown() {
+	void everyExportedMeterShouldAppearInTheDashboard() {
 		Set<String> shown = new TreeSet<>();
 		this.dashboard.<List<String>>read("$..expr")
 			.forEach((query) -> selectors(query).forEach((selector) -> shown.add(selector.group(1))));
@@ -118,7 +120,7 @@ class GrafanaDashboardTests {
 	}
 
 	@Test
-	void everyAnnouncementResultShouldBeShown() {
+	void everyResultLabelOfTheAnnouncementsMeterShouldAppearInTheDashboard() {
 		String queries = String.join("\n", this.dashboard.<List<String>>read("$..expr"));
 		Set<String> shown = new TreeSet<>();
 		labels(queries).filter((label) -> label.group(1).equals("result"))

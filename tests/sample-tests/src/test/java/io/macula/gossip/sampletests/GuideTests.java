@@ -52,7 +52,7 @@ class GuideTests {
 	private Path application;
 
 	@Test
-	void whenTwoNodesShareSecretShouldCallEachOtherAndRejectThird() throws Exception {
+	void guideApplicationShouldCallANodeWithTheSameSecretAndRejectANodeWithoutIt() throws Exception {
 		write();
 		compile("src/main/java", "src/test/java");
 		String port = String.valueOf(Loopback.freePort());
@@ -75,11 +75,11 @@ class GuideTests {
 	}
 
 	/**
-	 * The container tests use the sample's files, so the guide's may differ only in the
-	 * application name.
+	 * The container tests run only the sample's Docker files. The guide's files must
+	 * therefore match them, apart from the application name.
 	 */
 	@Test
-	void containerFilesShouldMatchTheSample() throws IOException {
+	void dockerFilesInTheGuideShouldMatchTheSampleApplication() throws IOException {
 		write();
 		String image = Files.readString(Project.ROOT.resolve("sample-app/Dockerfile"))
 			.replace("ARG BASE_IMAGE=eclipse-temurin:17-jre\n", "")

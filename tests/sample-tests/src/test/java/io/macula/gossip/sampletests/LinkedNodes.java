@@ -18,7 +18,8 @@ import org.springframework.web.client.RestClient;
 public final class LinkedNodes implements AutoCloseable {
 
 	/**
-	 * Must match the cookie of {@code BeamNode}.
+	 * The Erlang cookie. It must match the cookie of {@code BeamNode}, so that Erlang
+	 * nodes can join this cluster.
 	 */
 	private static final String COOKIE = "epmdtests";
 

@@ -63,7 +63,7 @@ class MultiProcessTests {
 		await(() -> this.processes.stream()
 			.allMatch((process) -> process.events().contains(killed.name() + " is down: SILENT")));
 		assertThat(Duration.ofNanos(System.nanoTime() - killedAt))
-			.as("a killed node is detected within four intervals, plus polling time")
+			.as("a killed node is detected within four announcement intervals, plus 2 s for polling")
 			.isLessThan(INTERVAL.multipliedBy(4).plusSeconds(2));
 		await(this::isFullyConnected);
 

@@ -36,8 +36,7 @@ final class MulticastFilter implements AutoCloseable {
 	}
 
 	/**
-	 * Drop all multicast of a network except what goes from one of these containers to
-	 * another.
+	 * Drop all multicast on a network, except between the given containers.
 	 */
 	static MulticastFilter except(BridgeNetwork network, SampleContainer... containers) {
 		String ports = Arrays.stream(containers).map(SampleContainer::bridgePort).collect(Collectors.joining(", "));
@@ -84,7 +83,7 @@ final class MulticastFilter implements AutoCloseable {
 				}
 			}
 			catch (ChildProcess.NotStartedException ex) {
-				// Reported below
+				// nft is not installed, which the message below reports
 			}
 			return Optional.of("root, and nft on Docker's host: apt-get install nftables");
 		}

@@ -83,9 +83,9 @@ public final class SampleCluster implements AfterTestExecutionCallback {
 	}
 
 	/**
-	 * Wait for an interval without events. Then check that no event was lost or
-	 * duplicated: each node's events alternate between up and down, and the last one
-	 * matches the endpoint.
+	 * Wait for one announcement interval without membership events. Then check that no
+	 * event was lost or duplicated: each node's events alternate between up and down, and
+	 * its last event matches the state in the Actuator endpoint.
 	 */
 	public void settle() {
 		List<Integer> counts = counts();
@@ -101,7 +101,7 @@ public final class SampleCluster implements AfterTestExecutionCallback {
 			}
 			up.values().removeIf((value) -> !value);
 			assertThat(container.up())
-				.as("the endpoint of container %s agrees with its events", container.getContainerId())
+				.as("the Actuator endpoint of container %s lists exactly the nodes last logged as up", container.getContainerId())
 				.isEqualTo(up.keySet());
 		}
 	}

@@ -40,7 +40,8 @@ public final class SampleContainer extends GenericContainer<SampleContainer> {
 		withNetwork(network.network());
 		withEnv("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx96m");
 		withEnv("SPRING_CLOUD_INETUTILS_IGNOREDINTERFACES", ".*");
-		// Docker resolves container names; no other DNS query leaves the machine
+		// Use loopback as the upstream DNS server, so that no DNS query leaves the
+		// machine. Docker still resolves container names.
 		withCreateContainerCmdModifier((command) -> command.getHostConfig().withDns("127.0.0.1"));
 		withLogConsumer(this::add);
 		waitingFor(Wait.forLogMessage(".*Started SampleApplication.*\\n", 1));
@@ -142,8 +143,8 @@ public final class SampleContainer extends GenericContainer<SampleContainer> {
 	}
 
 	/**
-	 * Stop it as {@code docker stop} does.
-	 * @return the exit status of process 1
+	 * Stop the container as {@code docker stop} does.
+	 * @return the exit status of the container's main process
 	 */
 	public long terminate() {
 		getDockerClient().stopContainerCmd(getContainerId()).withTimeout(STOP_SECONDS).exec();

@@ -102,7 +102,8 @@ final class SampleProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Return a value from the default cluster's endpoint.
+	 * Return the value at a JSON path in the Actuator endpoint's description of the
+	 * default cluster.
 	 */
 	String cluster(String path) {
 		return JsonPath.read(get("/actuator/gossip/default"), path);
