@@ -24,7 +24,7 @@ class CachedListingTests {
 	private final CachedListing listing = new CachedListing(this::write, () -> this.now);
 
 	@Test
-	void shouldReuseListingUntilItChanges() {
+	void shouldReturnCachedResponseUntilRegisteredNamesChange() {
 		byte[] first = this.listing.get();
 		assertThat(this.listing.get()).isSameAs(first);
 		this.listing.changed();
@@ -32,7 +32,7 @@ class CachedListingTests {
 	}
 
 	@Test
-	void whenLargeListingChangesConstantlyShouldLimitRetainedVersions() {
+	void whenLargeNameListChangesConstantlyShouldLimitRebuildsPerPeriod() {
 		Set<byte[]> held = Collections.newSetFromMap(new IdentityHashMap<>());
 		for (int i = 0; i < 1000; i++) {
 			this.listing.changed();
@@ -40,8 +40,8 @@ class CachedListingTests {
 		}
 		assertThat(held).hasSize(CachedListing.MAX_BYTES_PER_PERIOD / LENGTH);
 		this.now += CachedListing.PERIOD.toNanos();
-		assertThat(held.add(this.listing.get())).as("the listing is rebuilt in the next period").isTrue();
-		assertThat(this.listing.get()).as("the most recently built listing is returned")
+		assertThat(held.add(this.listing.get())).as("the outdated name list is rebuilt once the rate-limit period has elapsed").isTrue();
+		assertThat(this.listing.get()).as("get() returns the most recently built name list")
 			.isSameAs(this.written.get(this.written.size() - 1));
 	}
 

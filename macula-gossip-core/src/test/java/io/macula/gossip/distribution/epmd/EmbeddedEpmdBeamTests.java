@@ -47,7 +47,7 @@ class EmbeddedEpmdBeamTests {
 	}
 
 	@Test
-	void whenBeamNodesRegisterShouldFindEachOther() throws Exception {
+	void registeredBeamNodesShouldFindEachOther() throws Exception {
 		try (BeamNode a = beam("-name", "a@127.0.0.1", "-start_epmd", "false");
 				BeamNode b = beam("-name", "b@127.0.0.1", "-start_epmd", "false")) {
 			assertThat(EpmdNames.at(this.epmd.getPort())).containsOnlyKeys("a", "b");
@@ -61,7 +61,7 @@ class EmbeddedEpmdBeamTests {
 	}
 
 	@Test
-	void whenBeamNodeMayStartItsOwnEpmdShouldUseEmbeddedEpmd() throws Exception {
+	void beamNodeShouldUseEmbeddedEpmdInsteadOfStartingItsOwn() throws Exception {
 		try (BeamNode a = beam("-sname", "a@localhost"); BeamNode b = beam("-sname", "b@localhost", "-hidden")) {
 			assertThat(EpmdNames.at(this.epmd.getPort())).containsOnlyKeys("a", "b");
 			assertThat(b.eval("net_adm:ping('a@localhost')")).isEqualTo("pong");
@@ -70,7 +70,7 @@ class EmbeddedEpmdBeamTests {
 	}
 
 	@Test
-	void whenBeamNodeRestartsShouldAssignNextCreation() throws Exception {
+	void whenBeamNodeRestartsShouldIncrementItsCreationNumber() throws Exception {
 		String first;
 		try (BeamNode a = beam("-name", "a@127.0.0.1", "-start_epmd", "false")) {
 			first = a.eval("erlang:system_info(creation)");

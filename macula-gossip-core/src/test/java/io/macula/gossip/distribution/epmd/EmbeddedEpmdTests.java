@@ -46,7 +46,7 @@ class EmbeddedEpmdTests {
 	}
 
 	@Test
-	void whenNodeRegistersShouldBeFoundUntilItLeaves() throws Exception {
+	void lookUpShouldFindNodeUntilItsRegistrationIsClosed() throws Exception {
 		EpmdNode node = new EpmdNode("a", 4321, true, 5, 6);
 		try (EpmdRegistration registration = this.client.register(node)) {
 			assertThat(registration.creation()).isBetween(4L, 4294967295L);
@@ -60,7 +60,7 @@ class EmbeddedEpmdTests {
 	}
 
 	@Test
-	void whenNameIsTakenShouldRefuseAndKeepFirstRegistration() throws Exception {
+	void whenNameIsAlreadyRegisteredShouldRefuseSecondRegistration() throws Exception {
 		try (EpmdRegistration first = this.client.register(new EpmdNode("a", 1, false))) {
 			assertThatExceptionOfType(EpmdException.class)
 				.isThrownBy(() -> this.client.register(new EpmdNode("a", 2, false)))
@@ -71,7 +71,7 @@ class EmbeddedEpmdTests {
 	}
 
 	@Test
-	void whenNodeReregistersImmediatelyShouldAssignNewCreation() throws Exception {
+	void whenNodeReregistersImmediatelyShouldAssignNewCreationNumber() throws Exception {
 		long last = 0;
 		for (int i = 0; i < 200; i++) {
 			try (EpmdRegistration registration = this.client.register(new EpmdNode("a", 1, false))) {
@@ -82,7 +82,7 @@ class EmbeddedEpmdTests {
 	}
 
 	@Test
-	void whenVersion5NodeRegistersShouldAssignCreationFrom1To3() throws Exception {
+	void whenNodeUsesProtocolVersion5ShouldAssignCreationNumberFrom1To3() throws Exception {
 		try (EpmdRegistration registration = this.client.register(new EpmdNode("a", 1, false, 5, 5))) {
 			assertThat(registration.creation()).isBetween(1L, 3L);
 		}
@@ -105,7 +105,7 @@ class EmbeddedEpmdTests {
 			for (String part : new String[] { "00", "02", "7a" }) {
 				connection.send(part);
 				assertThat(EpmdNames.at(this.epmd.getPort()))
-					.as("other clients are served while a request is incomplete")
+					.as("EPMD serves other clients while one client has sent only part of its request")
 					.hasSize(1);
 			}
 			assertThat(connection.send("61").readToEnd()).startsWith("7700" + "0001");
@@ -125,7 +125,7 @@ class EmbeddedEpmdTests {
 	}
 
 	@Test
-	void whenClientReadsSlowlyShouldSendFullResponseWithoutBlockingOthers() throws Exception {
+	void whenClientReadsSlowlyShouldSendFullResponseWithoutBlockingOtherClients() throws Exception {
 		List<EpmdRegistration> registrations = new ArrayList<>();
 		for (int i = 0; i < 500; i++) {
 			String name = "\ud83d\ude00".repeat(250) + i;
@@ -188,7 +188,7 @@ class EmbeddedEpmdTests {
 	}
 
 	@Test
-	void whenLimitIsInvalidShouldRefuseIt() {
+	void whenConnectionLimitIsZeroShouldThrow() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new EpmdLimits(0, 1, Duration.ofSeconds(1)))
 			.withMessageContaining("0 EPMD connections");
 	}

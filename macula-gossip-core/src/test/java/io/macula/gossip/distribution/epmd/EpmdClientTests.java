@@ -44,7 +44,7 @@ class EpmdClientTests {
 	}
 
 	@Test
-	void whenCreationHas32BitsShouldReadItUnsigned() throws Exception {
+	void shouldRead32BitCreationNumberAsUnsigned() throws Exception {
 		try (ScriptedPeer peer = ScriptedPeer.keeping("7600fffffffe");
 				EpmdRegistration registration = client(peer).register(NODE)) {
 			assertThat(registration.creation()).isEqualTo(4294967294L);
@@ -52,7 +52,7 @@ class EpmdClientTests {
 	}
 
 	@Test
-	void whenCreationHas16BitsShouldReadItUnsigned() throws Exception {
+	void shouldRead16BitCreationNumberAsUnsigned() throws Exception {
 		try (ScriptedPeer peer = ScriptedPeer.keeping("7900fffe");
 				EpmdRegistration registration = client(peer).register(NODE)) {
 			assertThat(registration.creation()).isEqualTo(65534);
@@ -69,7 +69,7 @@ class EpmdClientTests {
 	}
 
 	@Test
-	void whenEpmdClosesConnectionShouldReportIt() throws Exception {
+	void whenEpmdClosesConnectionShouldReportRegistrationAsLost() throws Exception {
 		try (ScriptedPeer peer = ScriptedPeer.keeping("76000000002a");
 				EpmdRegistration registration = client(peer).register(NODE)) {
 			peer.endConnections();
@@ -124,7 +124,7 @@ class EpmdClientTests {
 	}
 
 	@Test
-	void whenValueIsOutsideItsRangeShouldRefuseIt() {
+	void whenTimeoutNamePortOrVersionIsInvalidShouldThrow() {
 		Duration second = Duration.ofSeconds(1);
 		assertThatIllegalArgumentException().isThrownBy(() -> new EpmdClient("h", 4369, Duration.ZERO, second))
 			.withMessageContaining("Connect timeout PT0S");

@@ -93,7 +93,7 @@ class EpmdRegistrarTests {
 	}
 
 	@Test
-	void whenNameIsTakenShouldReportItOnceAndBackOff() throws Exception {
+	void whenNameIsTakenShouldReportRefusalOnceAndRetryWithBackOff() throws Exception {
 		closeAfterTest(
 				EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
 		EpmdRegistration holder = this.client.register(new EpmdNode("a", 2, false));
@@ -111,9 +111,9 @@ class EpmdRegistrarTests {
 		assertThat(pauses.subList(7, 12))
 			.allSatisfy((pause) -> assertThat(pause).isBetween(Duration.ofMillis(500), Duration.ofSeconds(1)));
 		assertThat(pauses.subList(7, 12)).doesNotHaveDuplicates();
-		assertThat(this.listener.isEmpty()).as("a repeated failure is reported only once").isTrue();
+		assertThat(this.listener.isEmpty()).as("the listener is notified only once when registration keeps failing for the same reason").isTrue();
 		holder.close();
-		Awaitility.await("the previous owner of the name 'a' is unregistered")
+		Awaitility.await("the node that first registered the name 'a' is unregistered")
 			.until(() -> EpmdNames.at(this.settings.port()).isEmpty());
 		this.clock.step();
 		assertThat(this.listener.next()).startsWith("registered ");
@@ -135,7 +135,7 @@ class EpmdRegistrarTests {
 	}
 
 	@Test
-	void whenDyingEpmdAcceptsConnectionShouldRetryBeforeReportingFailure() throws Exception {
+	void whenEpmdDropsOneConnectionWhileExitingShouldRetryWithoutReportingFailure() throws Exception {
 		ScriptedPeer dying = closeAfterTest(new ScriptedPeer(this.settings.port(), Socket::close));
 		EpmdRegistrar registrar = start("a", this.settings);
 		assertThat(this.clock.nextPause()).isBetween(Duration.ofMillis(10), Duration.ofMillis(20));
@@ -157,12 +157,12 @@ class EpmdRegistrarTests {
 		}
 		assertThat(this.listener.next())
 			.startsWith("failed: Lost the connection to EPMD at 127.0.0.1:" + this.settings.port());
-		assertThat(this.listener.isEmpty()).as("a repeated failure is reported only once").isTrue();
+		assertThat(this.listener.isEmpty()).as("the listener is notified only once when registration keeps failing for the same reason").isTrue();
 	}
 
 	@Test
 	@Tag("slow")
-	void whenSharedEpmdDiesAllNodesShouldRegisterWithOneReplacement() throws Exception {
+	void whenSharedEpmdDiesAllNodesShouldRegisterWithTheSameNewEpmd() throws Exception {
 		EmbeddedEpmd first = closeAfterTest(
 				EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
 		List<EpmdRegistrar> registrars = new ArrayList<>();
@@ -181,7 +181,7 @@ class EpmdRegistrarTests {
 	}
 
 	@Test
-	void whenEpmdEndsEachRegistrationShouldBackOff() throws Exception {
+	void whenEpmdDisconnectsAfterEveryRegistrationShouldRetryWithBackOff() throws Exception {
 		closeAfterTest(new ScriptedPeer(this.settings.port(), (socket) -> {
 			socket.getOutputStream().write(new byte[] { 118, 0, 0, 0, 0, 7 });
 			socket.close();
@@ -241,7 +241,7 @@ class EpmdRegistrarTests {
 	}
 
 	@Test
-	void whenClosedShouldNotWaitForBackOff() throws Exception {
+	void closeShouldNotWaitForTheRetryDelayToElapse() throws Exception {
 		EpmdRegistrar registrar = start("a", EpmdSettings.of(this.settings.port(), false, ListeningScope.everywhere()));
 		this.clock.nextPause();
 		registrar.close();
@@ -249,7 +249,7 @@ class EpmdRegistrarTests {
 	}
 
 	@Test
-	void whenClosedBeforeStartShouldNotStart() {
+	void whenRegistrarIsAlreadyClosedStartShouldThrow() {
 		EpmdRegistrar registrar = registrar("a", this.settings);
 		registrar.close();
 		assertThatIllegalStateException().isThrownBy(registrar::start).withMessageContaining("'a'");

@@ -32,7 +32,7 @@ class EpmdRegistryTests {
 	}
 
 	@Test
-	void whenFullShouldRefuseUntilANameIsFree() {
+	void whenRegistryIsFullShouldRefuseNewNamesUntilANameIsUnregistered() {
 		for (String name : new String[] { "a", "b", "c" }) {
 			assertThat(this.registry.register(name, 1, DESCRIPTION)).isPresent();
 		}
@@ -42,7 +42,7 @@ class EpmdRegistryTests {
 	}
 
 	@Test
-	void whenNameIsReregisteredShouldAssignNewCreationEachTime() {
+	void whenNameIsReregisteredShouldAssignNewCreationNumberEachTime() {
 		Set<Long> creations = new HashSet<>();
 		for (int i = 0; i < 10; i++) {
 			creations.add(this.registry.register("a", 1, DESCRIPTION).orElseThrow());
@@ -52,19 +52,19 @@ class EpmdRegistryTests {
 	}
 
 	@Test
-	void whenCreationOverflowsShouldWrapAroundAndSkipZero() {
+	void whenCreationNumberOverflowsShouldWrapAroundAndSkipZero() {
 		EpmdRegistry registry = new EpmdRegistry(4369, 1, () -> EpmdRegistry.LAST_CREATION);
 		OptionalLong last = registry.register("a", 1, DESCRIPTION);
 		registry.unregister("a");
 		OptionalLong first = registry.register("a", 1, DESCRIPTION);
 		assertThat(last).hasValue(4294967295L);
 		assertThat(first).hasValue(4);
-		assertThat(last.getAsLong() % 3).as("the two-bit creation of version 5 nodes also changes on wrap-around")
+		assertThat(last.getAsLong() % 3).as("the two-bit creation number for protocol version 5 differs before and after the overflow")
 			.isNotEqualTo(first.getAsLong() % 3);
 	}
 
 	@Test
-	void whenFormerNamesExceedLimitShouldEvictOldest() {
+	void whenHistoryOfUnregisteredNamesIsFullShouldForgetTheOldestName() {
 		for (int i = 0; i <= EpmdRegistry.MAX_FORMER_NAMES; i++) {
 			this.registry.register("n" + i, 1, DESCRIPTION);
 			this.registry.unregister("n" + i);

@@ -24,12 +24,12 @@ class EpmdRequestHandlerTests {
 	private final EpmdRequestHandler handler = new EpmdRequestHandler(this.registry);
 
 	@Test
-	void whenVersion6NodeRegistersShouldAssign32BitCreation() {
+	void whenNodeUsesProtocolVersion6ShouldAssign32BitCreationNumber() {
 		assertThat(local("7804d24d000006000500016100" + "00")).isEqualTo("7600fffffffe");
 	}
 
 	@Test
-	void whenVersion5NodeRegistersShouldAssignCreationFrom1To3() {
+	void whenNodeUsesProtocolVersion5ShouldAssignCreationNumberFrom1To3() {
 		for (String creation : new String[] { "0003", "0001", "0002", "0003" }) {
 			assertThat(local("7804d24d000005000500016100" + "00")).isEqualTo("7900" + creation);
 			this.registry.unregister("a");
@@ -37,21 +37,21 @@ class EpmdRequestHandlerTests {
 	}
 
 	@Test
-	void whenNameIsTakenShouldRefuseInFormatOfClientProtocolVersion() {
+	void whenNameIsTakenShouldSendRefusalInTheClientsProtocolVersion() {
 		local("7804d24d00000600050001610000");
 		assertThat(local("7804d24d00000600050001610000")).isEqualTo("760100000063");
 		assertThat(local("7804d24d00000500050001610000")).isEqualTo("79010063");
 	}
 
 	@Test
-	void whenRegistryIsFullShouldRefuse() {
+	void whenRegistryIsFullShouldRefuseRegistration() {
 		local("7804d24d00000600050001610000");
 		local("7804d24d00000600050001620000");
 		assertThat(local("7804d24d00000600050001630000")).isEqualTo("760100000063");
 	}
 
 	@Test
-	void whenRegisteredShouldKeepConnectionAndReturnName() {
+	void whenRegistrationSucceedsResponseShouldCarryTheRegisteredName() {
 		EpmdResponse response = this.handler.handle(bytes("7804d24d00000600050001610000"), () -> true);
 		assertThat(response).isNotNull();
 		assertThat(response.registeredName()).isEqualTo("a");
@@ -80,7 +80,7 @@ class EpmdRequestHandlerTests {
 	}
 
 	@Test
-	void whenPortIsInvalidShouldRefuse() {
+	void whenPortIsZeroShouldRefuseRegistration() {
 		assertThat(local("7800004d00000600050001610000")).isEqualTo("760100000063");
 	}
 
@@ -129,7 +129,7 @@ class EpmdRequestHandlerTests {
 	}
 
 	@Test
-	void whenDeclaredExtraBytesAreMissingShouldCloseConnection() {
+	void whenExtraFieldIsShorterThanItsDeclaredLengthShouldCloseConnection() {
 		for (int length = 1; length <= 10_000; length++) {
 			assertThat(local("7804d24d0000060005000161" + "%04x".formatted(length))).isEqualTo(CLOSED);
 		}
@@ -142,7 +142,7 @@ class EpmdRequestHandlerTests {
 	}
 
 	@Test
-	void whenDumpIsRequestedShouldIncludeFormerNames() {
+	void dumpResponseShouldIncludeNamesThatAreNoLongerRegistered() {
 		local("7804d24d00000600050001610000");
 		local("7804d24d00000600050001620000");
 		this.registry.unregister("b");
@@ -161,7 +161,7 @@ class EpmdRequestHandlerTests {
 	}
 
 	@Test
-	void whenKillIsRequestedShouldRefuseAsEpmdDoes() {
+	void shouldAnswerKillRequestWithNo() {
 		assertThat(local("6b")).isEqualTo(hex("NO"));
 	}
 
@@ -195,7 +195,8 @@ class EpmdRequestHandlerTests {
 	}
 
 	private static ByteBuffer bytes(String hex) {
-		// The request starts at offset 2, as it does in a connection's buffer
+		// Start the request at offset 2, because a real connection's buffer begins with a
+		// two-byte length prefix
 		byte[] request = HexFormat.of().parseHex(hex);
 		return ByteBuffer.allocate(2 + request.length).position(2).put(request).position(2);
 	}

@@ -22,8 +22,9 @@ class EpmdResponseFuzzTests {
 	private static final ParserCost COST = new ParserCost(EpmdResponseFuzzTests.class, 64);
 
 	/**
-	 * Additional allocation allowance for each line of a name list, counted in input
-	 * bytes. An invalid port allocates an exception, and Jazzer's hooks allocate for each
+	 * The parser's allocation limit grows with the input length, and each line of a name
+	 * list counts as this many extra input bytes. Lines need the extra memory because an
+	 * invalid port creates an exception, and because the Jazzer fuzzer allocates on each
 	 * string comparison.
 	 */
 	private static final int LINE_COST = 128;

@@ -52,7 +52,7 @@ abstract class EpmdSuite {
 	 */
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void whenTwoNodesRegisterShouldKeepEachUntilItDisconnects(boolean firstLeavesFirst) throws Exception {
+	void whenOneOfTwoNodesDisconnectsShouldUnregisterOnlyThatNode(boolean firstLeavesFirst) throws Exception {
 		RawConnection first = register("foobar");
 		RawConnection second = register("foozap");
 		assertThat(register("foobar", "").read(2)).isEqualTo(REFUSED);
@@ -83,7 +83,7 @@ abstract class EpmdSuite {
 	 */
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 200 })
-	void whenNameIsNotAsciiShouldFindIt(int length) throws Exception {
+	void lookUpShouldFindNonAsciiName(int length) throws Exception {
 		String name = "\ud83d\ude08".repeat(length);
 		register(name);
 		assertThat(query("7a" + hex(name))).isEqualTo("7700" + "12674800" + "00050005" + lengthPrefixed(name) + "0000");
@@ -161,7 +161,7 @@ abstract class EpmdSuite {
 	 */
 	@ParameterizedTest
 	@ValueSource(strings = { "", "ABC\0\0" })
-	void whenLookedUpShouldReturnExtraField(String extra) throws Exception {
+	void lookUpShouldReturnTheExtraFieldOfTheRegistration(String extra) throws Exception {
 		assertThat(register("foo", extra).read(4)).startsWith(REGISTERED);
 		assertThat(query("7a" + hex("foo"))).endsWith(lengthPrefixed("foo") + lengthPrefixed(extra));
 		assertThat(query("7a" + hex("foo") + "00")).endsWith(lengthPrefixed("foo") + lengthPrefixed(extra));
@@ -172,7 +172,7 @@ abstract class EpmdSuite {
 	 */
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 255, 256, 1019, 1020, 1021, 1022, 2048, 10_000, 65_535 })
-	void whenDeclaredExtraBytesAreMissingShouldCloseConnection(int length) throws Exception {
+	void whenExtraFieldIsShorterThanItsDeclaredLengthShouldCloseConnection(int length) throws Exception {
 		String request = "78128b4d00000500050005" + hex("gurka") + "%04x".formatted(length);
 		assertThat(connect().request(request).readToEnd()).isEmpty();
 	}
@@ -196,8 +196,8 @@ abstract class EpmdSuite {
 	}
 
 	/**
-	 * Sends look-ups ({@code PORT2_REQ}) that OTP's epmd rejects as an invalid node name.
-	 * The OTP suite has no such case.
+	 * Each input is a look-up request ({@code PORT2_REQ}) with a node name that OTP's
+	 * epmd rejects as invalid. This test has no counterpart in the OTP suite.
 	 */
 	@ParameterizedTest
 	@ValueSource(strings = { "7a", "7a00", "7a666f6f0061", "7a666f6f0000", "7aff" })
@@ -218,7 +218,7 @@ abstract class EpmdSuite {
 					.write(HexFormat.of().parseHex("0011" + "78126748000005000500047465737400" + "00"));
 			}
 		}
-		Awaitility.await("no reset connection leaves its name registered").until(() -> EpmdNames.at(port()).isEmpty());
+		Awaitility.await("EPMD unregisters the name after the client resets its connection").until(() -> EpmdNames.at(port()).isEmpty());
 	}
 
 	private RawConnection register(String name) throws Exception {

@@ -41,7 +41,7 @@ class EpmdTakeOverTests {
 	}
 
 	@Test
-	void whenEpmdHostProcessIsKilledShouldTakeOverAndServeBeamNodes() throws Exception {
+	void whenJvmThatRunsEpmdIsKilledShouldStartEmbeddedEpmdThatServesBeamNodes() throws Exception {
 		try (RegistrarProcess first = RegistrarProcess.start(this.settings.port(), "first");
 				EpmdRegistrar second = start("second");
 				BeamNode beam = BeamNode.start(this.settings.port(), "-name", "beam@127.0.0.1", "-start_epmd",
@@ -80,7 +80,7 @@ class EpmdTakeOverTests {
 	}
 
 	@Test
-	void whenRealEpmdReplacesEmbeddedEpmdShouldRegisterWithIt() throws Exception {
+	void whenRealEpmdReplacesEmbeddedEpmdShouldRegisterWithRealEpmd() throws Exception {
 		SteppedClock clock = new SteppedClock();
 		EmbeddedEpmd embedded = EmbeddedEpmd.start(this.settings.port(), this.settings.bindAddresses(),
 				ListeningScope.everywhere(), this.settings.limits());

@@ -8,8 +8,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns off the embedded EPMD's warnings for a test class. Each registry limits its own
- * warnings, so a test that creates one for each input would log gigabytes.
+ * Turns off the embedded EPMD's warnings for a test class. Warnings are rate-limited per
+ * {@link EpmdRegistry}, so a fuzz test that creates a new registry for each input would
+ * otherwise log gigabytes.
  */
 public final class EpmdWarningsOff implements BeforeAllCallback, AfterAllCallback {
 

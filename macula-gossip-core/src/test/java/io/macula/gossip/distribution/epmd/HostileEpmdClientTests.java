@@ -83,7 +83,7 @@ class HostileEpmdClientTests {
 	}
 
 	@Test
-	void whenRequestTimeoutExpiresShouldKeepRegistrations() throws Exception {
+	void requestTimeoutShouldNotCloseConnectionsOfRegisteredNodes() throws Exception {
 		start(new EpmdLimits(16, 8, REQUEST_TIMEOUT));
 		RawConnection idle = connect();
 		assertThat(idle.readToEnd()).isEmpty();
@@ -91,20 +91,20 @@ class HostileEpmdClientTests {
 	}
 
 	@Test
-	void whenClientsHoldAllConnectionsShouldServeNewOnes() throws Exception {
+	void whenStalledClientsReachTheConnectionLimitShouldStillServeNewClients() throws Exception {
 		for (int i = 0; i < 100; i++) {
 			connect().send("00");
 			assertThat(EpmdNames.at(this.epmd.getPort())).hasSize(1);
 		}
-		assertThat(this.connections.get(0).readToEnd()).as("the oldest pending connection is closed to make room")
+		assertThat(this.connections.get(0).readToEnd()).as("at the connection limit, EPMD closes the oldest connection with an unfinished request")
 			.isEmpty();
 		assertThat(this.connections.get(99).send("016e").readToEnd())
-			.as("the newest pending connection can complete its request")
+			.as("the newest connection stays open and gets a response once it finishes its request")
 			.startsWith("0000");
 	}
 
 	@Test
-	void whenClientRegistersTooManyNamesShouldRefuseTheRest() throws Exception {
+	void whenNameLimitIsReachedShouldRefuseFurtherRegistrations() throws Exception {
 		for (int i = 0; i < 20; i++) {
 			String name = "%02x".formatted(0x61 + i);
 			String response = connect().request("7804d24d0000060005" + "0001" + name + "0000").read(6);
@@ -122,7 +122,7 @@ class HostileEpmdClientTests {
 	}
 
 	@Test
-	void whenClientRequestsShutdownShouldRefuse() throws Exception {
+	void shouldRefuseKillAndStopRequests() throws Exception {
 		assertThat(connect().request("6b").readToEnd()).isEqualTo("4e4f");
 		assertThat(connect().request("73686f6e657374").readToEnd()).isEmpty();
 		assertThat(this.honest.lookUp("honest")).isPresent();
@@ -130,7 +130,7 @@ class HostileEpmdClientTests {
 	}
 
 	@Test
-	void whenNameWouldInjectLineIntoListingShouldRefuseIt() throws Exception {
+	void whenNameContainsLineBreakShouldRefuseRegistration() throws Exception {
 		String name = HexFormat.of().formatHex(EpmdProtocol.encode("x at port 1\nname y"));
 		assertThat(connect().request("7804d24d0000060005" + "0012" + name + "0000").read(6)).startsWith("7601");
 		assertThat(EpmdNames.at(this.epmd.getPort())).hasSize(1);

@@ -56,7 +56,7 @@ class HostileEpmdTests {
 	}
 
 	@Test
-	void whenResponseTricklesShouldStillTimeOut() throws Exception {
+	void whenResponseArrivesSlowlyByteByByteShouldStillTimeOut() throws Exception {
 		AtomicInteger next = new AtomicInteger();
 		byte[] response = { EpmdProtocol.ALIVE2_X_RESP, 0, 0, 0, 0, 7 };
 		ScheduledExecutorService drip = Executors.newSingleThreadScheduledExecutor();

@@ -47,7 +47,7 @@ class NodePortsTests {
 	}
 
 	@Test
-	void whenPortIsNeededLaterShouldLookItUpAgain() throws Exception {
+	void whenNameListWasFetchedBeforePortWasNeededShouldQueryEpmdAgain() throws Exception {
 		byte[] names = names("name a at port 1", "name b at port 2");
 		try (ScriptedPeer epmd = answering(A, names, A)) {
 			NodePorts ports = ports(epmd);
@@ -90,7 +90,7 @@ class NodePortsTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void whenHostLimitIsExceededShouldEvictOldestHost() throws Exception {
+	void whenHostCacheIsFullShouldEvictOldestHost() throws Exception {
 		try (ScriptedPeer epmd = answering(A, A)) {
 			NodePorts ports = ports(epmd);
 			long since = System.nanoTime();
@@ -101,7 +101,7 @@ class NodePortsTests {
 					.isThrownBy(() -> ports.find(other, "a", since, () -> false));
 			}
 			ports.find(HOST, "a", since, () -> false);
-			assertThat(requests(epmd, 2)).as("an evicted host gets a single look-up again, not a list request")
+			assertThat(requests(epmd, 2)).as("after a host is evicted from the cache, its EPMD receives a port look-up instead of a name list request")
 				.containsExactly("7a61", "7a61");
 		}
 	}
@@ -134,7 +134,7 @@ class NodePortsTests {
 	}
 
 	@Test
-	void whenEpmdHangsShouldFailAllWaitersTogether() throws Exception {
+	void whenNameListRequestTimesOutShouldFailLaterLookUpsWithoutQueryingAgain() throws Exception {
 		try (ScriptedPeer epmd = new ScriptedPeer((socket) -> {
 		})) {
 			NodePorts ports = ports(epmd);

@@ -75,7 +75,8 @@ final class RawConnection implements AutoCloseable {
 			}
 		}
 		catch (SocketException ex) {
-			// The peer reset the connection, because it closed with unread input
+			// Treat a reset as the end of the stream. EPMD causes a reset if it closes
+			// the connection before it has read the whole request.
 		}
 		return HexFormat.of().formatHex(bytes.array(), 0, bytes.position());
 	}

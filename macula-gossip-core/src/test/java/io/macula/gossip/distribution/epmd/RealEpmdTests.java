@@ -34,7 +34,7 @@ class RealEpmdTests {
 	}
 
 	@Test
-	void whenRegisteredShouldBeSeenByEpmdAndBeamNodes() throws Exception {
+	void registeredNodeShouldBeVisibleToEpmdCommandAndBeamNodes() throws Exception {
 		try (RealEpmd epmd = RealEpmd.start(this.port);
 				EpmdRegistration registration = this.client.register(new EpmdNode("jvm", 4321, false));
 				BeamNode beam = BeamNode.start(this.port, "-name", "beam@127.0.0.1", "-start_epmd", "false")) {
@@ -73,7 +73,7 @@ class RealEpmdTests {
 	}
 
 	@Test
-	void whenVersion5NodeRegistersShouldRead16BitCreation() throws Exception {
+	void whenNodeUsesProtocolVersion5ShouldRead16BitCreationNumber() throws Exception {
 		try (RealEpmd epmd = RealEpmd.start(this.port);
 				EpmdRegistration registration = this.client.register(new EpmdNode("old", 4321, false, 5, 5))) {
 			assertThat(registration.creation()).isBetween(1L, 3L);
@@ -83,7 +83,8 @@ class RealEpmdTests {
 
 	@Test
 	void whenNameHasMaximumLengthShouldRegisterIt() throws Exception {
-		// OTP's epmd registers names of 255 characters, but looks up at most 254
+		// Use 254 characters, because OTP's epmd can register a name of 255 characters
+		// but cannot look it up
 		String name = "\ud83d\ude00".repeat(254);
 		try (RealEpmd epmd = RealEpmd.start(this.port);
 				EpmdRegistration registration = this.client.register(new EpmdNode(name, 4321, true))) {

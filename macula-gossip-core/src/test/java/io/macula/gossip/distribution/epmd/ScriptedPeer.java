@@ -115,7 +115,8 @@ final class ScriptedPeer implements AutoCloseable {
 		this.server.close();
 		endConnections();
 		try {
-			// The port may accept connections until the thread returns from accept()
+			// Wait for the acceptor thread, because the port can still accept connections
+			// until that thread returns from accept()
 			this.acceptor.join(10_000);
 		}
 		catch (InterruptedException ex) {

@@ -9,7 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A manual clock. Time advances, and a pause ends, only when the test requests it.
+ * A clock that the test controls. Time advances only through the test's calls, and
+ * {@link #pause} blocks until the test calls {@link #step()}.
  */
 final class SteppedClock extends EpmdClock {
 
