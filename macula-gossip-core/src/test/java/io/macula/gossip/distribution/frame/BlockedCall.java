@@ -9,7 +9,8 @@ import org.awaitility.Awaitility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A call that is parked in a timed wait on a thread of its own.
+ * Runs a blocking call on a separate thread, so that a test can unblock the call and then
+ * assert its result.
  */
 final class BlockedCall {
 
@@ -20,7 +21,8 @@ final class BlockedCall {
 	}
 
 	/**
-	 * Start the call and return once it is parked. Fails if it returns without waiting.
+	 * Start the call and wait until its thread blocks. The test fails if the call returns
+	 * without blocking.
 	 */
 	static BlockedCall start(Callable<Boolean> call) {
 		FutureTask<Boolean> task = new FutureTask<>(call);
@@ -33,8 +35,8 @@ final class BlockedCall {
 	}
 
 	/**
-	 * Wait up to 10 seconds for the result. The call's own timeout must be longer, so
-	 * that a missed wake-up fails the test.
+	 * Wait up to 10 seconds for the call's result. Give the call a longer timeout than
+	 * that, so that the test fails if nothing wakes the call up.
 	 */
 	boolean result() throws Exception {
 		return this.task.get(10, TimeUnit.SECONDS);

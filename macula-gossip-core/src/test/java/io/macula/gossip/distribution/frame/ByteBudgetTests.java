@@ -22,12 +22,12 @@ class ByteBudgetTests {
 	private final ByteBudget.Reservation other = this.budget.account().newReservation();
 
 	@Test
-	void shouldNotExceedLimit() throws Exception {
+	void reservationsShouldNotExceedTheBudgetInTotal() throws Exception {
 		assertThat(this.one.resize(7, 0)).isTrue();
 		assertThat(this.other.resize(4, 1)).isFalse();
 		assertThat(this.other.raise(3)).isTrue();
 		assertThat(this.one.raise(8)).isFalse();
-		assertThat(this.one.raise(2)).as("raising a reservation to less than it already holds succeeds").isTrue();
+		assertThat(this.one.raise(2)).as("raise() succeeds if the reservation already holds more than the requested size").isTrue();
 		assertThat(this.budget.held()).isEqualTo(10);
 		assertThat(this.one.resize(2, 0)).isTrue();
 		assertThat(this.budget.held()).isEqualTo(5);
@@ -45,7 +45,7 @@ class ByteBudgetTests {
 	}
 
 	@Test
-	void whenBytesAreReleasedDuringWaitShouldReserveThem() throws Exception {
+	void blockedResizeShouldSucceedOnceEnoughBytesAreReleased() throws Exception {
 		this.one.raise(10);
 		BlockedCall resize = BlockedCall.start(() -> this.other.resize(10, LONG_TIMEOUT));
 		this.one.close();
@@ -54,14 +54,14 @@ class ByteBudgetTests {
 	}
 
 	@Test
-	void whenAccountRequestsMoreShouldCountItsHeldBytesTwice() throws Exception {
+	void bytesThatAnAccountHasAlreadyReservedShouldCountTwiceAgainstItsNextRequest() throws Exception {
 		ByteBudget.Account greedy = this.budget.account();
 		assertThat(greedy.newReservation().raise(4)).isTrue();
 		ByteBudget.Reservation second = greedy.newReservation();
 		assertThat(second.resize(3, 1)).isFalse();
 		assertThat(second.resize(2, 0)).isTrue();
 		assertThat(this.budget.refusals()).isOne();
-		assertThat(this.one.raise(4)).as("another account can reserve the remaining bytes").isTrue();
+		assertThat(this.one.raise(4)).as("a second account can reserve the bytes that the first account left free").isTrue();
 		assertThat(this.budget.held()).isEqualTo(10);
 	}
 

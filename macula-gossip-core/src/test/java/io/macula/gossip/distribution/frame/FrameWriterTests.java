@@ -28,7 +28,7 @@ class FrameWriterTests {
 	private final Packets packets = new Packets();
 
 	@Test
-	void whenWritingToNetworkShouldHoldNoMonitor() throws Exception {
+	void whenWritingToNetworkShouldHoldNoSynchronizedLock() throws Exception {
 		for (boolean fragments : new boolean[] { true, false }) {
 			this.frames.offerControl(new byte[10]);
 			this.frames.offer(new byte[100]);
@@ -74,13 +74,13 @@ class FrameWriterTests {
 	}
 
 	@Test
-	void whenQueueIsDrainedShouldAllowWriterToBeClaimedAgain() throws Exception {
+	void claimShouldSucceedAgainAfterAllQueuedFramesAreWritten() throws Exception {
 		FrameWriter writer = new FrameWriter(this.frames, this.packets, 0, true);
 		for (int size = 1; size <= 2; size++) {
-			assertThat(writer.claim()).as("the writer cannot be claimed while the queue is empty").isFalse();
+			assertThat(writer.claim()).as("claim() returns false while there are no frames to write").isFalse();
 			this.frames.offer(filled(size));
 			assertThat(writer.claim()).isTrue();
-			assertThat(writer.claim()).as("a claimed writer cannot be claimed again").isFalse();
+			assertThat(writer.claim()).as("a second claim() returns false, so that only one thread writes the queued frames").isFalse();
 			writer.run(() -> true);
 		}
 		assertThat(this.packets.frames()).containsExactly(1, 2);
@@ -93,7 +93,8 @@ class FrameWriterTests {
 	}
 
 	/**
-	 * Write the queued frames on a new thread, which holds no monitors of its own.
+	 * Write the queued frames on a new thread, so that locks held by the test's thread
+	 * are not recorded as the writer's locks.
 	 */
 	private void write(boolean fragments) throws Exception {
 		FutureTask<Void> task = new FutureTask<>(() -> {
@@ -105,8 +106,8 @@ class FrameWriterTests {
 	}
 
 	/**
-	 * An output stream that records each write as one packet, together with the monitors
-	 * that the writing thread holds.
+	 * An output stream that records each write as one packet, together with the
+	 * {@code synchronized} locks that the writing thread holds.
 	 */
 	private static final class Packets extends OutputStream {
 

@@ -31,7 +31,7 @@ class GenCallTests {
 	private static final ListTerm ALIAS = ListTerm.withTail(List.of(AtomTerm.of("alias")), REFERENCE);
 
 	@Test
-	void whenTagIsReferenceShouldReplyToPid() throws Exception {
+	void whenReplyTagIsReferenceShouldSendReplyToCallerPid() throws Exception {
 		GenCall call = GenCall.read(GenCall.message(PID, REFERENCE, Term.of(1)));
 		assertThat(call).isEqualTo(new GenCall(PID, REFERENCE, Term.of(1)));
 		assertThat(call.monitor()).isEqualTo(REFERENCE);
@@ -42,7 +42,7 @@ class GenCallTests {
 	}
 
 	@Test
-	void whenTagIsAliasShouldReplyWithOperationThatPeerSupports() throws Exception {
+	void whenReplyTagIsProcessAliasShouldUseSendOperationThatPeerSupports() throws Exception {
 		for (Term tag : new Term[] { ALIAS, ListTerm.withTail(List.of(ALIAS), AtomTerm.of("more")) }) {
 			GenCall call = new GenCall(PID, tag, Term.of(1));
 			assertThat(call.monitor()).isEqualTo(REFERENCE);
@@ -68,7 +68,7 @@ class GenCallTests {
 	}
 
 	@Test
-	void whenTagIsNeitherReferenceNorAliasShouldReplyToPid() throws Exception {
+	void whenReplyTagIsNeitherReferenceNorAliasShouldSendReplyToCallerPid() throws Exception {
 		GenCall call = new GenCall(PID, ListTerm.of(AtomTerm.of("alias")), Term.of(1));
 		assertThat(call.monitor()).isNull();
 		assertThat(reply(call).operation()).isEqualTo(Operation.SEND);

@@ -50,7 +50,7 @@ class OutgoingFramesTests {
 		assertThat(this.frames.offer(new byte[10])).isTrue();
 		assertThat(this.frames.offer(new byte[1])).isFalse();
 		byte[] taken = this.frames.poll();
-		assertThat(this.frames.offer(new byte[1])).as("a polled frame counts against the limit until it is written")
+		assertThat(this.frames.offer(new byte[1])).as("a frame taken from the queue still counts against the byte limit until it is written")
 			.isFalse();
 		this.frames.written(taken);
 		assertThat(this.frames.offer(new byte[10])).isTrue();
@@ -84,7 +84,7 @@ class OutgoingFramesTests {
 			assertThat(frames.offer(new byte[] { i })).isTrue();
 		}
 		assertThat(frames.offerReply(new byte[] { 8 })).isTrue();
-		assertThat(frames.offerReply(new byte[] { 9 })).as("replies may exceed the frame limit by only one eighth")
+		assertThat(frames.offerReply(new byte[] { 9 })).as("a queue limited to eight frames accepts only one additional reply frame")
 			.isFalse();
 		assertThat(frames.offer(new byte[1])).isFalse();
 		for (byte i = 0; i < 9; i++) {
@@ -103,7 +103,7 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void whenStateIsOfferedAgainShouldReplaceQueuedState() throws Exception {
+	void newStateFrameShouldReplaceQueuedStateFrameWithTheSameName() throws Exception {
 		for (int i = 0; i < 100; i++) {
 			assertThat(this.frames.offerState("a", new byte[10])).isTrue();
 		}
@@ -112,11 +112,11 @@ class OutgoingFramesTests {
 		this.frames.written(this.frames.poll());
 		this.frames.written(this.frames.poll());
 		assertThat(this.frames.poll()).isNull();
-		assertThat(this.frames.offer(new byte[10])).as("replaced state frames release their bytes").isTrue();
+		assertThat(this.frames.offer(new byte[10])).as("a state frame that a newer frame has replaced no longer counts against the byte limit").isTrue();
 	}
 
 	@Test
-	void whenSpaceIsFreedDuringWaitShouldAcceptFrame() throws Exception {
+	void blockedOfferShouldSucceedOnceTheQueueHasSpace() throws Exception {
 		assertThat(this.frames.offer(new byte[10])).isTrue();
 		assertThat(this.frames.offer(new byte[10], 1)).isFalse();
 		byte[] taken = this.frames.poll();
@@ -145,14 +145,14 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void whenSharedBudgetIsExhaustedShouldRefuseDataButAcceptControl() throws Exception {
+	void whenSharedMemoryBudgetIsExhaustedShouldRefuseOnlyDataFrames() throws Exception {
 		ByteBudget memory = new ByteBudget(30 + 3 * FRAME);
 		OutgoingFrames one = new OutgoingFrames(10, 100, memory.account(), this.control.account());
 		OutgoingFrames other = new OutgoingFrames(10, 100, memory.account(), this.control.account());
 		assertThat(one.offer(new byte[10])).isTrue();
 		assertThat(one.isFullFor(new byte[11])).isTrue();
-		assertThat(one.offer(new byte[11])).as("a link's queued bytes count twice against the shared budget").isFalse();
-		assertThat(other.offer(new byte[20 + FRAME])).as("another link can use the rest of the shared budget").isTrue();
+		assertThat(one.offer(new byte[11])).as("to leave memory for other links, a link's queued bytes count twice when it requests more of the shared budget").isFalse();
+		assertThat(other.offer(new byte[20 + FRAME])).as("a second link can use the shared memory that the first link left free").isTrue();
 		assertThat(other.offer(new byte[1])).isFalse();
 		assertThat(one.offer(new byte[1], 1)).isFalse();
 		assertThat(one.offerControl(new byte[20])).isTrue();
@@ -167,7 +167,7 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void whenSharedBudgetIsReleasedDuringWaitShouldAcceptFrame() throws Exception {
+	void blockedOfferShouldSucceedOnceAnotherLinkReleasesSharedMemory() throws Exception {
 		ByteBudget memory = new ByteBudget(10 + FRAME);
 		OutgoingFrames one = new OutgoingFrames(10, 100, memory.account(), this.control.account());
 		OutgoingFrames other = new OutgoingFrames(10, 100, memory.account(), this.control.account());
@@ -178,7 +178,7 @@ class OutgoingFramesTests {
 		OutgoingFrames third = new OutgoingFrames(10, 100, memory.account(), this.control.account());
 		BlockedCall abandoned = BlockedCall.start(() -> third.offer(new byte[10], LONG_TIMEOUT));
 		third.close();
-		assertThat(abandoned.result()).as("a waiting offer fails when its queue is closed").isFalse();
+		assertThat(abandoned.result()).as("a blocked offer() returns false when its queue is closed").isFalse();
 		other.close();
 		assertThat(memory.held()).isZero();
 	}
@@ -194,18 +194,18 @@ class OutgoingFramesTests {
 		assertThat(frames.poll()).isNull();
 		frames.offer(new byte[] { 1 });
 		writer.replyToTick();
-		assertThat(frames.poll()).as("no tick reply is queued while another frame is waiting").containsExactly(1);
+		assertThat(frames.poll()).as("a keep-alive tick gets no separate reply if a data frame is already queued").containsExactly(1);
 		assertThat(frames.poll()).isNull();
 	}
 
 	@Test
-	void whenControlFrameIsSmallShouldCountItsOverhead() {
+	void emptyControlFramesShouldStillCountAgainstTheByteLimit() {
 		OutgoingFrames frames = new OutgoingFrames(2, 1000, this.memory.account(), this.control.account());
 		assertThat(fillWithControl(frames, new byte[0])).isBetween(20, 1200 / 32);
 	}
 
 	@Test
-	void whenManyLinksQueueControlShouldStayWithinSharedBudgetPlusPerLinkReserve() throws Exception {
+	void controlFramesOfManyLinksShouldStayWithinSharedBudgetPlusPerLinkReserves() throws Exception {
 		int links = 100;
 		ByteBudget control = new ByteBudget(1024 * 1024);
 		long held = 0;
@@ -213,26 +213,26 @@ class OutgoingFramesTests {
 		for (int i = 0; i < links; i++) {
 			last = new OutgoingFrames(10, 64 * 1024 * 1024, this.memory.account(), control.account());
 			int accepted = fillWithControl(last, new byte[1024 - FRAME]);
-			assertThat(accepted).as("each link can queue its own allowance of control frames")
+			assertThat(accepted).as("every link can queue 16 KiB of control frames in its per-link reserve, even if the shared budget is exhausted")
 				.isGreaterThanOrEqualTo(16);
 			held += 1024L * accepted;
 		}
 		assertThat(held).isBetween(1024 * 1000L + links * 16 * 1024L, 1024 * 1024L + links * 16 * 1024L);
-		assertThat(this.memory.held()).as("control frames do not use the data budget").isZero();
+		assertThat(this.memory.held()).as("control frames do not count against the memory budget for data frames").isZero();
 		for (int i = 0; i < 16; i++) {
 			last.written(last.poll());
 		}
 		assertThat(fillWithControl(last, new byte[1024 - FRAME]))
-			.as("written control frames free the link's own allowance")
+			.as("after its control frames are written, the link can use its per-link reserve again")
 			.isEqualTo(16);
 	}
 
 	@Test
-	void whenPerLinkControlReserveIsFullShouldUseSharedBudget() throws Exception {
+	void whenPerLinkReserveIsUsedUpControlFramesShouldUseSharedBudget() throws Exception {
 		ByteBudget control = new ByteBudget(2 * 1024 * 1024);
 		OutgoingFrames one = new OutgoingFrames(10, 64 * 1024 * 1024, this.memory.account(), control.account());
 		int accepted = fillWithControl(one, new byte[1024 - FRAME]);
-		assertThat(accepted).as("a link's queued bytes count twice against the shared budget").isEqualTo(1024 + 16);
+		assertThat(accepted).as("to leave memory for other links, a link's queued bytes count twice when it requests more of the shared budget").isEqualTo(1024 + 16);
 		assertThat(control.held()).isEqualTo(1024 * 1024);
 		byte[] taken = one.poll();
 		one.close();

@@ -47,7 +47,7 @@ class ProgressTrackingOutputTests {
 	}
 
 	@Test
-	void whenChunkIsBlockedShouldCountStallsUntilItIsWritten() throws Exception {
+	void stallCountShouldIncreaseWhileTheSameWriteStaysBlocked() throws Exception {
 		Semaphore writePermits = new Semaphore(0);
 		AtomicInteger startedWrites = new AtomicInteger();
 		ProgressTrackingOutput output = new ProgressTrackingOutput(new OutputStream() {
@@ -75,7 +75,7 @@ class ProgressTrackingOutputTests {
 		});
 		writer.start();
 		Awaitility.await("the write of the first chunk blocks").until(() -> startedWrites.get() == 1);
-		assertThat(output.stalls()).as("a chunk that started after the previous check is not a stall").isZero();
+		assertThat(output.stalls()).as("a write that began after the previous call to stalls() does not count as stalled").isZero();
 		assertThat(output.stalls()).isOne();
 		assertThat(output.stalls()).isEqualTo(2);
 		assertThat(this.progressCalls).hasValue(0);
@@ -89,11 +89,12 @@ class ProgressTrackingOutputTests {
 	}
 
 	/**
-	 * A single, briefly blocked write does not show that the peer is reading. On a busy
-	 * machine, the writer may only have waited for a CPU.
+	 * A write that blocks and then completes normally shows that the peer has read data.
+	 * One short delay must not count, because the writing thread may only have waited for
+	 * a CPU.
 	 */
 	@Test
-	void whenWriteBlocksLongOrRepeatedlyShouldCountAsPeerProgress() throws Exception {
+	void whenLargeWriteCompletesAfterLongOrRepeatedBlockingShouldReportThatPeerIsReading() throws Exception {
 		AtomicInteger millis = new AtomicInteger(10);
 		ProgressTrackingOutput output = new ProgressTrackingOutput(new OutputStream() {
 
