@@ -8,15 +8,16 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link Challenges}. A node must never respond to one of its own outstanding
- * challenges.
+ * Tests for {@link Challenges}. A node must never answer a challenge that it has sent
+ * itself and that is still unanswered. Otherwise a peer without the cookie could obtain
+ * the answer from the node.
  */
 class ChallengesTests {
 
 	private final Challenges challenges = new Challenges();
 
 	@Test
-	void whenOwnChallengeIsOutstandingShouldRejectItAsRelayed() {
+	void whenPeerSendsBackOurUnansweredChallengeShouldRejectItAsRelayAttack() {
 		int ours = this.challenges.issue();
 		assertThatExceptionOfType(HandshakeException.class).isThrownBy(() -> this.challenges.check(ours))
 			.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(Reason.RELAYED));

@@ -61,14 +61,14 @@ class HandshakeTests {
 	}
 
 	@Test
-	void whenUnexpectedNodeRespondsShouldReportItsName() throws Exception {
+	void whenDialledNodeHasUnexpectedNameShouldFailWithNameMismatch() throws Exception {
 		Pair pair = pair(2, "c@host", ONE, List.of(ONE), this.admission, true);
 		assertThatFails(pair.connecting(), Reason.NAME_MISMATCH, "b@host");
 		assertThatFails(pair.accepting(), Reason.CLOSED, "challenge response");
 	}
 
 	@Test
-	void whenSimultaneousConnectionWinsShouldFailOnBothSides() throws Exception {
+	void whenConnectionInOppositeDirectionTakesPrecedenceShouldFailHandshakeOnBothSides() throws Exception {
 		Pair pair = pair(2, "b@host", ONE, List.of(ONE), new FixedAdmission(HandshakeStatus.NOK), true);
 		assertThatFails(pair.connecting(), Reason.SIMULTANEOUS, "remote node is connecting");
 		assertThatFails(pair.accepting(), Reason.SIMULTANEOUS, "this node is connecting");
@@ -76,7 +76,7 @@ class HandshakeTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "OK", "OK_SIMULTANEOUS", "ALIVE" })
-	void whenStatusIsNotARefusalShouldContinue(HandshakeStatus status) throws Exception {
+	void whenStatusIsNotARefusalShouldCompleteHandshake(HandshakeStatus status) throws Exception {
 		Pair pair = pair(2, "b@host", ONE, List.of(ONE), new FixedAdmission(status), true);
 		assertThat(pair.connecting().get()).isEqualTo(B);
 		pair.accepting().get();

@@ -49,7 +49,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenPeerRequestsDynamicNameShouldRefuse() throws Exception {
+	void whenPeerAsksToBeAssignedANodeNameShouldRefuseHandshake() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		peer.write(ByteBuffer.allocate(19)
@@ -64,7 +64,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenConnectingPeerLacksMandatoryFlagsShouldListThem() throws Exception {
+	void whenConnectingPeerLacksMandatoryFlagsShouldListThemInTheError() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		long flags = DistributionFlags.MANDATORY_25 & ~DistributionFlags.BIG_CREATION & ~DistributionFlags.MAP_TAG;
@@ -74,7 +74,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenPeerSendsMandatoryFlagsDigestShouldAcceptIt() throws Exception {
+	void whenPeerSendsOneSummaryFlagForAllMandatoryFlagsShouldAcceptPeer() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		accept(peer);
 		peer.write(HandshakeMessages.name(MemoryPeer.node("b@host", DistributionFlags.MANDATORY_25_DIGEST, 1)));
@@ -138,7 +138,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenOwnChallengeIsMirroredShouldRejectPeer() throws Exception {
+	void whenPeerSendsOurOwnChallengeBackShouldRejectPeer() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		peer.write(HandshakeMessages.name(PEER));

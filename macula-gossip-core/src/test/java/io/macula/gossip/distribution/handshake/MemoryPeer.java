@@ -65,7 +65,8 @@ public final class MemoryPeer {
 	 * @param self the connecting node
 	 * @param peer the name that this peer is expected to have
 	 * @param cookie the connecting node's cookie
-	 * @param oldLinkDead the reply to the {@code alive} status
+	 * @param oldLinkDead whether to declare the old link dead if the accepting node
+	 * responds that the nodes are already linked
 	 * @return the result of the handshake
 	 */
 	CompletableFuture<HandshakeNode> connect(HandshakeNode self, String peer, String cookie, boolean oldLinkDead) {
@@ -78,7 +79,8 @@ public final class MemoryPeer {
 	 * Run the connecting side of a handshake.
 	 * @param handshake the handshake
 	 * @param cookie the cookie to authenticate with
-	 * @param oldLinkDead the reply to the {@code alive} status
+	 * @param oldLinkDead whether to declare the old link dead if the accepting node
+	 * responds that the nodes are already linked
 	 * @return the remote node, as described in its challenge
 	 * @throws HandshakeException if the handshake fails
 	 */
