@@ -18,8 +18,9 @@ class ConnectionTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void whenUsingLoopbackAliasShouldNotReportLocalAddressLost() throws Exception {
-		// Debian resolves the machine's own host name to this address
+	void whenLocalAddressIsALoopbackAliasShouldNotReportTheAddressAsLost() throws Exception {
+		// Nodes do use 127.0.1.1, because Debian resolves the machine's own host name to
+		// it
 		InetAddress alias = InetAddress.getByName("127.0.1.1");
 		try (ServerSocket server = new ServerSocket(0, 1, alias);
 				Socket client = new Socket(alias, server.getLocalPort());

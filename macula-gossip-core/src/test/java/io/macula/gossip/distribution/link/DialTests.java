@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class DialTests {
 
 	@Test
-	void whenCancelledShouldCloseSocketThatIsSetLater() throws Exception {
+	void cancelledDialShouldCloseAnySocketAssignedToItAfterwards() throws Exception {
 		Dial dial = new Dial(NodeName.of("a@host"), null);
 		dial.end();
 		try (Socket next = new Socket()) {
@@ -30,12 +30,12 @@ class DialTests {
 	}
 
 	/**
-	 * After a graceful close, the operating system would keep retransmitting lost
-	 * handshake data. The peer could then make this connection the link while the two
-	 * nodes already use another.
+	 * A reset is needed because, after a graceful close, the operating system would keep
+	 * retransmitting lost handshake data. The peer could then complete the cancelled
+	 * handshake although the two nodes are already linked over a different connection.
 	 */
 	@Test
-	void whenCancelledShouldResetConnection() throws Exception {
+	void cancellingADialShouldResetItsTcpConnection() throws Exception {
 		try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
 				Socket socket = new Socket(server.getInetAddress(), server.getLocalPort());
 				Socket accepted = server.accept()) {

@@ -11,9 +11,10 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link LinkSlot} during a simultaneous connect. In each test, the local dial
- * has started after it timed out waiting for a slow incoming handshake. "Greater" and
- * "lesser" refer to the sort order of the node names.
+ * Tests for {@link LinkSlot} when two nodes connect to each other at the same time. Each
+ * test starts with a slow incoming handshake and an outgoing connection attempt (a dial)
+ * that has stopped waiting for that handshake. "Greater" and "lesser" refer to the sort
+ * order of the node names.
  */
 class LinkSlotTests {
 
@@ -39,37 +40,37 @@ class LinkSlotTests {
 	}
 
 	@Test
-	void whenLesserPeerIsBeamNodeShouldRejectIncomingConnection() {
+	void whenBeamPeerNameSortsLowerShouldRejectIncomingConnection() {
 		assertThat(this.slot.isFreeFor(this.slow, LESSER, SELF, 0)).isFalse();
 	}
 
 	@Test
-	void whenLesserPeerIsJavaNodeShouldAllowIncomingUntilDialAuthenticates() {
+	void whenJavaPeerNameSortsLowerShouldAllowIncomingConnectionUntilDialStartsAuthenticating() {
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_JAVA, SELF, 0)).isTrue();
 		assertThat(this.dial.beginAuthentication(0)).isTrue();
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_JAVA, SELF, 0)).isFalse();
 	}
 
 	@Test
-	void whenPeerHasGreaterNameShouldAlwaysAllowIncoming() {
+	void whenPeerNameSortsHigherShouldAlwaysAllowIncomingConnection() {
 		this.dial.beginAuthentication(0);
 		assertThat(this.slot.isFreeFor(this.slow, GREATER, SELF, 0)).isTrue();
 	}
 
 	@Test
-	void whenDialHasYieldedShouldAllowIncoming() {
+	void whenDialIsAbandonedInFavourOfPeerShouldAllowIncomingConnection() {
 		this.dial.yieldToPeer();
 		assertThat(this.slot.isFreeFor(this.slow, LESSER, SELF, 0)).isTrue();
 	}
 
 	@Test
-	void whenDialHasEndedShouldAllowIncoming() {
+	void whenDialHasEndedShouldAllowIncomingConnection() {
 		this.slot.endDial();
 		assertThat(this.slot.isFreeFor(this.slow, LESSER, SELF, 0)).isTrue();
 	}
 
 	@Test
-	void whenDialAuthenticationStallsShouldAllowIncoming() {
+	void whenDialAuthenticationStallsShouldAllowIncomingConnection() {
 		this.dial.beginAuthentication(0);
 		long second = TimeUnit.SECONDS.toNanos(1);
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_JAVA, SELF, second)).isFalse();
@@ -86,12 +87,12 @@ class LinkSlotTests {
 	}
 
 	@Test
-	void whenLesserJavaNodeConnectsLaterShouldDelayDialAuthentication() {
+	void whenJavaPeerWhoseNameSortsLowerConnectsDuringDialShouldDelayDialAuthentication() {
 		assertThat(this.slot.registerIncoming(new IncomingHandshake(LESSER.name()), SELF, TimeUnit.SECONDS.toNanos(1)))
 			.isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
 		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_JAVA, SELF)).isTrue();
 		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER, SELF))
-			.as("the dial does not wait for a BEAM peer, which has abandoned its own connection")
+			.as("the outgoing handshake is not delayed for a BEAM peer, because a BEAM peer abandons its own connection attempt")
 			.isFalse();
 		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_JAVA, NodeName.of("A@host"))).isFalse();
 	}

@@ -11,8 +11,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for stall detection in {@link Link}. During a TLS key update, the link's reader
- * can block without a timeout.
+ * Tests for stall detection in {@link Link}. The read timeout alone is not enough,
+ * because it does not apply while the link's reader thread is blocked in a TLS key
+ * update.
  */
 class LinkStallTests {
 

@@ -62,21 +62,21 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenDialIsInProgressShouldRefuseAnother() {
+	void whenDialIsInProgressShouldRefuseSecondDialToSamePeer() {
 		assertThat(this.table.offer(new Dial(LESSER, null))).isTrue();
 		assertThat(this.table.offer(new Dial(LESSER, null))).isFalse();
 		assertThat(this.table.offer(new Dial(GREATER, null))).isTrue();
 	}
 
 	@Test
-	void whenLinkedShouldRefuseDial() throws Exception {
+	void whenPeerIsAlreadyLinkedShouldRefuseDial() throws Exception {
 		this.table.claim(link(LESSER), new IncomingHandshake(LESSER));
 		assertThat(this.table.offer(new Dial(LESSER, null))).isFalse();
 		assertThat(this.table.registerIncoming(new IncomingHandshake(LESSER))).isEqualTo(HandshakeStatus.ALIVE);
 	}
 
 	@Test
-	void whenLesserNodeConnectsSimultaneouslyShouldKeepOutgoingConnection() throws Exception {
+	void whenBothNodesConnectAndPeerNameSortsLowerShouldKeepOutgoingConnection() throws Exception {
 		Dial dial = startDial(LESSER);
 		assertThat(this.table.registerIncoming(new IncomingHandshake(LESSER))).isEqualTo(HandshakeStatus.NOK);
 		assertThat(dial.isCancelled()).isFalse();
@@ -88,12 +88,12 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenLesserNodeDoesNotAnswerDialShouldAcceptItsConnection() throws Exception {
+	void whenDialGetsNoAnswerShouldAcceptIncomingConnectionEvenIfPeerNameSortsLower() throws Exception {
 		Dial dial = startDial(LESSER);
 		this.clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(501));
 		IncomingHandshake incoming = new IncomingHandshake(LESSER);
 		assertThat(this.table.registerIncoming(incoming)).isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
-		assertThat(dial.isCancelled()).as("the dial continues until the incoming connection becomes the link")
+		assertThat(dial.isCancelled()).as("the outgoing connection attempt is not cancelled before the incoming handshake has completed")
 			.isFalse();
 		Link link = link(LESSER);
 		this.table.claim(link, incoming);
@@ -116,7 +116,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenGreaterNodeConnectsSimultaneouslyShouldUseItsConnection() throws Exception {
+	void whenBothNodesConnectAndPeerNameSortsHigherShouldKeepIncomingConnection() throws Exception {
 		Dial dial = startDial(GREATER);
 		IncomingHandshake incoming = new IncomingHandshake(GREATER);
 		assertThat(this.table.registerIncoming(incoming)).isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
@@ -132,7 +132,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenGreaterNodeYieldsShouldKeepOutgoingConnection() throws Exception {
+	void whenPeerWhoseNameSortsHigherAbandonsItsConnectionShouldKeepOutgoingConnection() throws Exception {
 		Dial dial = startDial(GREATER);
 		IncomingHandshake incoming = new IncomingHandshake(GREATER);
 		this.table.registerIncoming(incoming);
@@ -147,7 +147,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenYieldedDialIsNotLinkedInTimeShouldReportFailure() throws Exception {
+	void whenDialIsAbandonedInFavourOfPeerThatNeverLinksShouldReportFailure() throws Exception {
 		Dial dial = startDial(GREATER);
 		this.table.yield(dial);
 		this.table.expire(dial, ConnectFailure.of("for the test"));
@@ -155,7 +155,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenIncomingHandshakeStartsFirstShouldDelayDialUntilItEnds() throws Exception {
+	void dialShouldWaitUntilAnEarlierIncomingHandshakeHasEnded() throws Exception {
 		Dial dial = new Dial(LESSER, null);
 		this.table.offer(dial);
 		IncomingHandshake incoming = new IncomingHandshake(LESSER);
@@ -170,7 +170,7 @@ class LinkTableTests {
 			.until(() -> dialling.getState() == Thread.State.TIMED_WAITING || attempt.isDone());
 		incomingEnded.set(true);
 		this.table.unregisterIncoming(incoming);
-		assertThat(attempt.get()).as("the dial continues, but only after the incoming handshake has ended")
+		assertThat(attempt.get()).as("the outgoing connection attempt proceeds only after the incoming handshake has ended")
 			.containsExactly(true, true);
 	}
 
@@ -186,7 +186,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenDialTimesOutShouldReportItOnce() throws Exception {
+	void whenDialTimesOutShouldReportFailureOnce() throws Exception {
 		Dial dial = startDial(LESSER);
 		this.table.expire(dial, ConnectFailure.of("too slow"));
 		this.table.fail(dial, "closed");
@@ -198,7 +198,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenNodeFloodsMetadataShouldQueueOnlyLatest() throws Exception {
+	void whenMetadataArrivesWhileListenerIsBusyShouldDeliverOnlyTheLatestMetadata() throws Exception {
 		CountDownLatch busy = new CountDownLatch(1);
 		this.listener.submit((listener) -> awaitUninterruptibly(busy));
 		Link link = linked(LESSER);
@@ -215,7 +215,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenLinkIsReplacedShouldKeepMetadataOfEachLinkSeparate() throws Exception {
+	void whenLinkIsReplacedShouldIgnoreLateMetadataFromTheOldLink() throws Exception {
 		CountDownLatch busy = new CountDownLatch(1);
 		this.listener.submit((listener) -> awaitUninterruptibly(busy));
 		Link first = linked(LESSER);
@@ -252,7 +252,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenDialTimesOutAfterLinkingShouldNotCancelIt() throws Exception {
+	void whenTimeoutFiresAfterDialHasSucceededShouldNotCancelDial() throws Exception {
 		Dial dial = startDial(LESSER);
 		this.table.beginAuthentication(dial, node(dial.peer()));
 		this.table.claim(link(LESSER), dial);
@@ -283,7 +283,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenLinkClosesBeforeItIsReportedShouldReportNothing() throws Exception {
+	void whenLinkClosesBeforeItIsReportedUpShouldNotNotifyListener() throws Exception {
 		Link link = link(LESSER);
 		this.table.claim(link, new IncomingHandshake(link.name()));
 		this.table.remove(link, "closed");
@@ -293,7 +293,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenAtLinkLimitShouldRefuseOtherNodes() throws Exception {
+	void whenLinkLimitIsReachedShouldRefuseNodesThatAreNotYetLinked() throws Exception {
 		this.table.claim(link(LESSER), new IncomingHandshake(LESSER));
 		assertThat(this.table.rejectionReason(GREATER)).isNull();
 		this.table.claim(link(OTHER), new IncomingHandshake(OTHER));
@@ -330,7 +330,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenClosedShouldAcceptNoMoreLinks() throws Exception {
+	void whenTableIsClosedShouldAcceptNoMoreLinks() throws Exception {
 		Dial dial = startDial(LESSER);
 		Link link = link(GREATER);
 		this.table.claim(link, new IncomingHandshake(GREATER));
