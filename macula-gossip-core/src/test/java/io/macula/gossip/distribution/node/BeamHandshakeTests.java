@@ -38,7 +38,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenCookieIsWrongShouldReportItInEitherDirection() throws Exception {
+	void whenCookiesDifferShouldReportMismatchWhicheverNodeConnects() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA, (options) -> options.cookies(Cookie.of("other")));
 				BeamNode beam = beam()) {
 			java.connect(BEAM);
@@ -50,7 +50,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenSecondCookieMatchesShouldLinkInEitherDirection() throws Exception {
+	void whenSecondCookieMatchesShouldLinkWhicheverNodeConnects() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA,
 				(options) -> options.cookies(Cookie.of("other"), TestNode.COOKIE)); BeamNode beam = beam()) {
 			java.connect(BEAM);
@@ -63,7 +63,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenErlangStillHoldsADeadLinkShouldReplaceIt() throws Exception {
+	void whenJavaNodeReconnectsErlangShouldReplaceItsStaleLink() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA); BeamNode beam = beam()) {
 			beam.eval("net_kernel:monitor_nodes(true, [{node_type, all}])");
 			int port = Integer.parseInt(beam.eval("element(2, erl_epmd:port_please(\"b\", {127,0,0,1}))"));
@@ -80,7 +80,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenJavaNodeStillHoldsDeadLinkShouldReplaceItWhenErlangConnects() throws Exception {
+	void whenErlangReconnectsJavaNodeShouldReplaceItsStaleLink() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA);
 				RawLink dead = RawLink.open(java.node().port(), BEAM, 5, java.name());
 				BeamNode beam = beam()) {
@@ -135,7 +135,7 @@ class BeamHandshakeTests {
 			assertThat(java.next()).isEqualTo("up b@127.0.0.1 visible");
 			assertThat(received(beam)).startsWith("nodeup");
 			assertThat(beam.eval("receive Any -> Any after 10000 -> quiet end"))
-				.as("the link stays up for three times Erlang's tick time")
+				.as("the idle link stays up for three times the Erlang node's net_ticktime")
 				.isEqualTo("quiet");
 			assertThat(java.events().isEmpty()).isTrue();
 		}

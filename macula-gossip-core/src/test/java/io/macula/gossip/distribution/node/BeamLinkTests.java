@@ -86,7 +86,7 @@ class BeamLinkTests {
 	}
 
 	@Test
-	void whenErlangDisconnectsShouldReportDownAndReconnect() throws Exception {
+	void whenErlangDisconnectsShouldReportDownAndAllowReconnecting() throws Exception {
 		try (BeamNode beam = linked()) {
 			assertThat(beam.eval("erlang:disconnect_node('java@127.0.0.1')")).isEqualTo("true");
 			assertThat(this.java.nextAtOnce()).startsWith("down b@127.0.0.1: ").contains("other node closed");

@@ -96,7 +96,7 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenErlangCallsHandlerShouldReturnItsResponse() throws Exception {
+	void whenErlangCallsHandlerShouldReturnTheHandlersResponse() throws Exception {
 		this.java.node().register("here", (message) -> Term.of("got " + message.kind() + " " + message.body()));
 		assertThat(call("{a, [1]}")).isEqualTo("<<\"got CALL {a,[1]}\">>");
 		assertThat(this.beam.eval("element(2, gen_server:multi_call(['java@127.0.0.1'], here, 1))")).isEqualTo("[]");
@@ -168,13 +168,13 @@ class BeamMessageTests {
 		this.beam.eval("is_binary({here, 'java@127.0.0.1'} ! binary:copy(<<0>>, 40000000))");
 		this.beam.eval("{here, 'java@127.0.0.1'} ! last");
 		assertThat(next()).isEqualTo(new Message(BEAM, Message.Kind.PLAIN, AtomTerm.of("last"), false));
-		assertThat(this.java.node().droppedMessages()).as("only the two messages to a registered name count as dropped")
+		assertThat(this.java.node().droppedMessages()).as("of the four messages that exceed a limit, only the two sent to a registered name count as dropped")
 			.isEqualTo(2);
 		assertThat(this.java.events().isEmpty()).isTrue();
 	}
 
 	@Test
-	void whenTheLimitIsRaisedShouldCarryFortyMegabytesBothWays() throws Exception {
+	void whenSizeLimitIsRaisedShouldDeliverFortyMegabyteMessageInBothDirections() throws Exception {
 		int megabyte = 1024 * 1024;
 		DistributionLimits raised = new DistributionLimits(64 * megabyte, 100, 128 * megabyte, 256L * megabyte,
 				256L * megabyte, 100, 4, 16, 1000, 10);
@@ -215,9 +215,9 @@ class BeamMessageTests {
 	void whenCallingErlangProcessShouldReturnResponseAndRemoveMonitor() throws Exception {
 		server("{reply, {Request, is_pid(element(1, From))}}");
 		assertThat(call(Term.of(7)).get()).hasToString("{7,true}");
-		// The caller gets the response before the demonitor signal is sent, so poll. Only
-		// remote monitors count, because Erlang's code server may monitor the process
-		// while it loads a module.
+		// Poll, because the Java node removes its monitor only after the call has
+		// returned. Ignore monitors from the Erlang node itself, because its code server
+		// may monitor the called process while loading a module.
 		Awaitility.await("the Java node no longer monitors the called process")
 			.until(() -> this.beam
 				.eval("[P || P <- element(2, process_info(whereis(server), monitored_by)), node(P) =/= node()]")

@@ -47,13 +47,13 @@ class BeamSignalTests {
 	}
 
 	@Test
-	void whenUnknownNameIsMonitoredShouldReplyNoproc() throws Exception {
+	void whenErlangMonitorsUnregisteredNameShouldReplyNoproc() throws Exception {
 		assertThat(monitor("{nobody, 'java@127.0.0.1'}"))
 			.matches("\\{'DOWN',#Ref<.*>,process,\\{nobody,'java@127\\.0\\.0\\.1'},noproc}");
 	}
 
 	@Test
-	void whenKnownNameIsUnregisteredShouldNotifyMonitors() throws Exception {
+	void whenHandlerIsUnregisteredShouldNotifyErlangProcessesThatMonitorIt() throws Exception {
 		this.java.node().register("here", (message) -> null);
 		this.beam.eval("put(one, monitor(process, {here, 'java@127.0.0.1'}))");
 		this.beam.eval("put(two, monitor(process, {here, 'java@127.0.0.1'}))");
@@ -74,7 +74,7 @@ class BeamSignalTests {
 	}
 
 	@Test
-	void whenProcessesLinkAndUnlinkShouldFollowTheLinkProtocol() throws Exception {
+	void whenErlangProcessLinksAndUnlinksRepeatedlyShouldKeepTheFinalProcessLink() throws Exception {
 		this.beam.eval("register(server, spawn(fun() -> process_flag(trap_exit, true),"
 				+ " receive {'$gen_call', {Pid, _} = From, _} -> [{link(Pid), unlink(Pid)} || _ <- lists:seq(1, 100)],"
 				+ " link(Pid), gen_server:reply(From, element(2, process_info(self(), links))),"
@@ -88,7 +88,7 @@ class BeamSignalTests {
 	}
 
 	@Test
-	void whenAskedToSpawnShouldRefuse() throws Exception {
+	void whenErlangSendsSpawnRequestShouldReplyNotSupported() throws Exception {
 		assertThat(this.beam.eval(
 				"R = spawn_request('java@127.0.0.1', erlang, halt, [], []), receive {spawn_reply, R, E, W} -> {E, W} after 10000 -> none end"))
 			.isEqualTo("{error,notsup}");
@@ -98,7 +98,7 @@ class BeamSignalTests {
 	}
 
 	@Test
-	void whenAskedForRpcShouldRefuseAtOnce() throws Exception {
+	void whenErlangMakesRpcCallShouldFailTheCallImmediately() throws Exception {
 		assertThat(this.beam.eval("rpc:call('java@127.0.0.1', erlang, halt, [])")).isEqualTo("{badrpc,notsup}");
 		assertThat(this.beam.eval("rpc:block_call('java@127.0.0.1', erlang, halt, [])")).startsWith("{badrpc,");
 		assertThat(this.beam.eval("catch erpc:call('java@127.0.0.1', erlang, halt, [])"))
@@ -110,7 +110,7 @@ class BeamSignalTests {
 	}
 
 	@Test
-	void whenNamesOfSystemProcessesAreCalledShouldRefuseAtOnce() throws Exception {
+	void whenBeamCallsAnOtpSystemProcessShouldFailTheCallImmediately() throws Exception {
 		for (String name : new String[] { "global_name_server", "auth", "rex", "init", "user", "pg", "logger" }) {
 			assertThat(this.beam.eval("catch gen_server:call({" + name + ", 'java@127.0.0.1'}, anything, infinity)"))
 				.startsWith("{'EXIT',{noproc,");

@@ -91,14 +91,14 @@ class CallTests {
 	}
 
 	@Test
-	void whenAllHandlersBlockOnCallsShouldStillReceiveResponses() throws Exception {
+	void whenAllHandlerThreadsWaitForOutgoingCallsShouldStillDeliverResponses() throws Exception {
 		for (CompletableFuture<Term> answer : callHandlersThatCall("echo", LONG)) {
 			assertThat(answer.get(10, TimeUnit.SECONDS)).isEqualTo(Term.of(7));
 		}
 	}
 
 	@Test
-	void whenAllHandlersBlockOnCallsShouldStillTimeOut() throws Exception {
+	void whenAllHandlerThreadsWaitForOutgoingCallsShouldStillTimeOutThoseCalls() throws Exception {
 		for (CompletableFuture<Term> answer : callHandlersThatCall("silent", Duration.ofMillis(200))) {
 			assertThat(answer.get(10, TimeUnit.SECONDS)).isEqualTo(AtomTerm.of("timed_out"));
 		}
@@ -137,7 +137,7 @@ class CallTests {
 	}
 
 	@Test
-	void whenResponseReaderThrowsShouldFailCall() {
+	void whenDecodingTheResponseThrowsShouldFailCall() {
 		assertThatFails(this.a.node().call(B, "echo", (typed) -> Term.of(7), LONG, (response) -> {
 			throw new CallException(CallException.Reason.ANSWER_UNREADABLE, "for the test");
 		}), CallException.Reason.ANSWER_UNREADABLE);
@@ -166,7 +166,7 @@ class CallTests {
 	}
 
 	@Test
-	void callsShouldNotLeakRegardlessOfOutcome() throws Exception {
+	void finishedCallsShouldNotCountAgainstPendingCallLimitRegardlessOfOutcome() throws Exception {
 		for (int i = 0; i <= OPEN_CALLS; i++) {
 			assertThatIllegalArgumentException()
 				.isThrownBy(() -> this.a.node().call(B, "n".repeat(256), Term.of(7), LONG));
@@ -182,7 +182,7 @@ class CallTests {
 			assertThat(call("echo", LONG).get(10, TimeUnit.SECONDS)).isEqualTo(Term.of(7));
 		}
 		List<CompletableFuture<Term>> open = openAllCalls();
-		assertThat(open).as("earlier calls leaked no permits, so no new call is refused")
+		assertThat(open).as("finished calls no longer count against the pending call limit, so no new call is refused")
 			.noneMatch(CompletableFuture::isDone);
 		this.a.node().disconnect(B, "done");
 		open.forEach((call) -> assertThatFails(call, CallException.Reason.NODE_DOWN));
@@ -226,7 +226,7 @@ class CallTests {
 	}
 
 	@Test
-	void whenCallbackIsRunningShouldCountCallAgainstLimit() throws Exception {
+	void whenTooManyResponseCallbacksAreStillRunningShouldFailNewCalls() throws Exception {
 		List<CompletableFuture<Term>> calls = new ArrayList<>();
 		for (int i = 0; i < 2 * OPEN_CALLS; i++) {
 			CountDownLatch arrived = new CountDownLatch(1);

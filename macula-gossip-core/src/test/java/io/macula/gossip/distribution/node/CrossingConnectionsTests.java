@@ -33,8 +33,9 @@ class CrossingConnectionsTests {
 	private static final NodeName LESSER = NodeName.of("a@127.0.0.1");
 
 	/**
-	 * Long enough for an unanswered connection attempt to count as stuck. The node then
-	 * lets an incoming handshake proceed in parallel.
+	 * How long a test leaves a connection attempt unanswered. After this time, the
+	 * dialling node treats the attempt as stalled and also accepts a handshake in the
+	 * opposite direction.
 	 */
 	private static final long STUCK_NANOS = TimeUnit.MILLISECONDS.toNanos(600);
 
@@ -66,7 +67,7 @@ class CrossingConnectionsTests {
 	}
 
 	@Test
-	void whenLesserNodeIsAnsweredFirstShouldUseItsConnection() throws Exception {
+	void whenLowerNamedNodeGetsHandshakeResponseFirstShouldUseItsConnection() throws Exception {
 		try (TestNode lesser = start(LESSER); Relay fromGreater = new Relay(lesser.node().port())) {
 			cross(lesser, fromGreater);
 			this.fromLesser.back().open();
@@ -75,12 +76,12 @@ class CrossingConnectionsTests {
 	}
 
 	@Test
-	void whenGreaterNodeIsAnsweredFirstShouldWaitForLesserNodesConnection() throws Exception {
+	void whenHigherNamedNodeGetsHandshakeResponseFirstShouldWaitForOppositeConnection() throws Exception {
 		try (TestNode lesser = start(LESSER); Relay fromGreater = new Relay(lesser.node().port())) {
 			cross(lesser, fromGreater);
 			fromGreater.back().open();
 			long answered = System.nanoTime();
-			Awaitility.await("the greater node has had time to continue its handshake")
+			Awaitility.await("200 ms have passed, so the node whose name sorts higher has had time to process the handshake response")
 				.until(() -> System.nanoTime() - answered > WAITED_NANOS);
 			this.fromLesser.back().open();
 			assertThatBothAreUpOnce(lesser);
@@ -89,7 +90,7 @@ class CrossingConnectionsTests {
 	}
 
 	@Test
-	void whenLesserNodesConnectionStallsShouldUseGreaterNodesConnection() throws Exception {
+	void whenConnectionFromLowerNamedNodeStallsShouldUseOppositeConnection() throws Exception {
 		try (TestNode lesser = start(LESSER); Relay fromGreater = new Relay(lesser.node().port())) {
 			cross(lesser, fromGreater);
 			fromGreater.back().open();
@@ -98,7 +99,7 @@ class CrossingConnectionsTests {
 	}
 
 	@Test
-	void whenLesserNodesConnectionBreaksShouldUseGreaterNodesConnection() throws Exception {
+	void whenConnectionFromLowerNamedNodeBreaksShouldUseOppositeConnection() throws Exception {
 		try (TestNode lesser = start(LESSER); Relay fromGreater = new Relay(lesser.node().port())) {
 			cross(lesser, fromGreater);
 			fromGreater.back().open();
@@ -109,7 +110,7 @@ class CrossingConnectionsTests {
 
 	@Test
 	@RequiresBeam
-	void whenErlangAbandonsItsConnectionShouldUseGreaterNodesConnection() throws Exception {
+	void whenErlangAbandonsItsConnectionShouldUseConnectionFromJavaNode() throws Exception {
 		int otherEpmdPort = Loopback.freePort();
 		try (TestNode epmd = TestNode.start(otherEpmdPort, "epmd@127.0.0.1");
 				WireScript script = new WireScript(otherEpmdPort);
@@ -132,8 +133,9 @@ class CrossingConnectionsTests {
 	}
 
 	/**
-	 * Make both nodes connect to each other. On return, each node has responded to the
-	 * other's name message, and the relays still hold back both responses.
+	 * Make both nodes connect to each other. When this method returns, each node has
+	 * responded to its peer's first handshake message, but the relays have not yet
+	 * forwarded either response.
 	 */
 	private void cross(TestNode lesser, Relay fromGreater) throws Exception {
 		startStuckDialFromGreater(fromGreater);
@@ -147,7 +149,7 @@ class CrossingConnectionsTests {
 		this.greater.node().connect(LESSER, Destination.at(InetAddress.getLoopbackAddress(), relay.port(), 0));
 		relay.there().awaitBytes();
 		long nameSentAt = System.nanoTime();
-		Awaitility.await("the greater node's connection attempt counts as stuck")
+		Awaitility.await("the connection attempt has been unanswered for 600 ms, so the dialling node treats it as stalled")
 			.until(() -> System.nanoTime() - nameSentAt > STUCK_NANOS);
 	}
 

@@ -42,7 +42,7 @@ class DialerTests {
 	}
 
 	@Test
-	void whenDialsAreQueuedShouldDelayPeersThatAreExpectedToConnectFirst() throws Exception {
+	void whenDialsAreQueuedPeersThatAreExpectedToDialThisNodeShouldBeDialledLast() throws Exception {
 		DistributionLimits limits = DistributionLimits.defaults();
 		DistributionLimits one = new DistributionLimits(limits.frameBytes(), limits.queuedFrames(),
 				limits.queuedBytes(), limits.incomingBytes(), limits.outgoingBytes(), limits.links(), 1,
@@ -61,7 +61,7 @@ class DialerTests {
 			List<NodeName> first = new ArrayList<>();
 			List<NodeName> second = new ArrayList<>();
 			others.forEach((other, destination) -> {
-				assertThat(Dialer.connectsFirst(other, node.name())).as("exactly one node of each pair connects first")
+				assertThat(Dialer.connectsFirst(other, node.name())).as("for any two nodes, connectsFirst() chooses exactly one node to open the connection")
 					.isNotEqualTo(Dialer.connectsFirst(node.name(), other));
 				(Dialer.connectsFirst(other, node.name()) ? second : first).add(other);
 				node.node().connect(other, destination);
@@ -87,7 +87,7 @@ class DialerTests {
 				this.dialled.add(name);
 			}
 			catch (IOException ex) {
-				// The test is over
+				// The server socket was closed at the end of the test
 			}
 		}, "listening for " + name);
 		thread.start();

@@ -61,7 +61,7 @@ class FlaggedMessageTests {
 	}
 
 	@Test
-	void whenSentToNameShouldDeliverRegardlessOfOtherFlags() throws Exception {
+	void whenTargetIsRegisteredNameShouldDeliverMessageRegardlessOfOtherFlags() throws Exception {
 		try (RawLink link = open(MemoryPeer.OTP_28_FLAGS)) {
 			for (int flags : new int[] { 8, 9, 32 + 8 }) {
 				link.write(message(flags, AtomTerm.of("here")));
@@ -74,7 +74,7 @@ class FlaggedMessageTests {
 	}
 
 	@Test
-	void whenSentToAliasOrAsExitSignalShouldIgnoreIt() throws Exception {
+	void shouldIgnoreExitSignalsAndMessagesToUnknownAliasesOrPids() throws Exception {
 		try (RawLink link = open(MemoryPeer.OTP_28_FLAGS)) {
 			link.write(message(4, REFERENCE));
 			link.write(message(16, SENDER));
@@ -98,7 +98,7 @@ class FlaggedMessageTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true, 37", "false, 33" })
-	void responseToAliasShouldUseNegotiatedOperation(boolean flagged, int operation) throws Exception {
+	void responseToProcessAliasShouldUseSendOperationThatPeerSupports(boolean flagged, int operation) throws Exception {
 		try (RawLink link = open((flagged) ? MemoryPeer.OTP_28_FLAGS : MemoryPeer.OTP_25_FLAGS)) {
 			Term tag = ListTerm.withTail(List.of(AtomTerm.of("alias")), REFERENCE);
 			for (String name : new String[] { "here", "net_kernel" }) {

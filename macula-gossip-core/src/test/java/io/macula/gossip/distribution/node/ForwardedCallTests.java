@@ -67,7 +67,7 @@ class ForwardedCallTests {
 	}
 
 	@Test
-	void shouldRespondToCallerRatherThanForwarder() throws Exception {
+	void whenCallIsForwardedShouldRespondToTheOriginalCaller() throws Exception {
 		this.forwarder.write(Frames.sendToName(PID, "echo", GenCall.message(PID, REFERENCE, Term.of(7))));
 		ControlMessage answer = this.caller.read();
 		assertThat(answer.pid(2)).isEqualTo(PID);
@@ -75,8 +75,8 @@ class ForwardedCallTests {
 	}
 
 	/**
-	 * An Erlang node closes a link on which it receives a signal for another node's
-	 * process.
+	 * The exit signal is addressed to the original caller. A forwarding Erlang node would
+	 * close the link if it received a signal for a process on a different node.
 	 */
 	@Test
 	void whenHandlerFailsShouldSendNoExitSignalToForwarder() throws Exception {
@@ -89,7 +89,7 @@ class ForwardedCallTests {
 	}
 
 	@Test
-	void shouldAcceptResponseFromThirdNode() throws Exception {
+	void shouldAcceptResponseFromNodeOtherThanTheCalledNode() throws Exception {
 		CompletableFuture<Term> answer = this.java.node()
 			.call(NodeName.of(CALLER.name()), "server", Term.of(7), Duration.ofSeconds(30));
 		ControlMessage message = this.caller.read();

@@ -69,7 +69,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void whenLimitIsRaisedShouldCarryFortyMegabytesAndLaterMessages() throws Exception {
+	void whenSizeLimitIsRaisedShouldDeliverFortyMegabyteMessageAndTheNextMessage() throws Exception {
 		try (TestNode c = TestNode.start(this.epmdPort, "c@127.0.0.1", (options) -> options.limits(RAISED));
 				TestNode d = TestNode.start(this.epmdPort, "d@127.0.0.1", (options) -> options.limits(RAISED))) {
 			c.connect("d@127.0.0.1");
@@ -96,7 +96,8 @@ class FragmentTests {
 						MemoryPeer.node("x@127.0.0.1", DistributionFlags.ours(true), 77), c.name())) {
 			assertThat(c.next()).startsWith("up");
 			NodeName peer = NodeName.of("x@127.0.0.1");
-			// The message is larger than the operating system's socket buffers
+			// Send more than the socket buffers can hold, so that fragments are still
+			// queued when the high-priority frame is sent
 			assertThat(c.node().send(peer, "anyone", BinaryTerm.of(new byte[40 * MEGABYTE]))).isTrue();
 			DataInputStream input = link.input();
 			input.skipNBytes(input.readInt());
@@ -111,7 +112,7 @@ class FragmentTests {
 			assertThat(before).isBetween(0, 500);
 			length = input.readInt();
 			byte[] next = input.readNBytes(length);
-			assertThat(next).as("the large message continues after the priority frame")
+			assertThat(next).as("the next fragment of the large message follows the high-priority frame")
 				.startsWith(131, 70)
 				.hasSizeGreaterThan(60_000);
 		}
@@ -138,7 +139,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void whenMessageExceedsLimitShouldDropItAndDeliverLaterOnes() throws Exception {
+	void whenMessageExceedsSizeLimitShouldDropOnlyThatMessage() throws Exception {
 		Socket link = link("x@127.0.0.1");
 		assertThat(this.node.next()).startsWith("up");
 		byte[] piece = new byte[MEGABYTE];
@@ -193,7 +194,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void incompleteMessagesShouldBeBoundedAndReleasedOnClose() throws Exception {
+	void memoryForPartlyReceivedMessagesShouldBeLimitedAndReleasedWhenLinksClose() throws Exception {
 		byte[] piece = new byte[MEGABYTE];
 		for (int i = 0; i < 6; i++) {
 			Socket link = link("x" + i + "@127.0.0.1");
@@ -305,7 +306,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void whenLimitIsMinimalShouldSkipFragmentedMessages() throws Exception {
+	void whenSizeLimitIsAtItsMinimumShouldDropFragmentedMessageAndKeepLink() throws Exception {
 		DistributionLimits least = new DistributionLimits(64 * 1024, 100, 64 * 1024, MEGABYTE, MEGABYTE, 100, 4, 16,
 				1000, 10);
 		try (TestNode c = TestNode.start(this.epmdPort, "c@127.0.0.1", (options) -> options.limits(least))) {
@@ -338,12 +339,12 @@ class FragmentTests {
 		byte[] piece = new byte[Fragments.BYTES];
 		int fits = 2 * MEGABYTE / Fragments.BYTES + 1;
 		write(link, first(1, fits), piece, 0, piece.length);
-		Awaitility.await("memory is reserved for the message that fits the limit")
+		Awaitility.await("memory is reserved for the message that is within the size limit")
 			.until(() -> this.node.node().memory().incoming().held() > 0);
 		write(link, first(2, fits + 1), piece, 0, piece.length);
 		write(link, first(3, Long.MAX_VALUE), piece, 0, piece.length);
 		Awaitility.await("both oversized messages are dropped").until(() -> this.node.node().droppedMessages() == 2);
-		assertThat(this.node.node().memory().incoming().held()).as("only the message that fits the limit holds memory")
+		assertThat(this.node.node().memory().incoming().held()).as("no memory is reserved for the two messages that exceed the size limit")
 			.isLessThan(5 * piece.length);
 		write(link, next(2, fits), piece, 0, piece.length);
 		write(link, message("here", 1, 3));

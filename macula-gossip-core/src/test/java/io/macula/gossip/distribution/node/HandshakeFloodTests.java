@@ -48,12 +48,12 @@ class HandshakeFloodTests {
 				flood.add(RawLink.connect(a.node().port()));
 			}
 			try (TestNode b = TestNode.start(this.epmdPort, "b@127.0.0.1")) {
-				Awaitility.await("node b links although idle connections hold all handshake permits").until(() -> {
+				Awaitility.await("node b links to node a although idle connections have reached a's limit on concurrent handshakes").until(() -> {
 					b.connect("a@127.0.0.1");
 					return b.next().startsWith("up a@127.0.0.1");
 				});
 				assertThat(flood).filteredOn(RawLink::isOpen)
-					.as("idle connections that are still open")
+					.as("the number of idle connections left open is within the limit on concurrent handshakes")
 					.hasSizeBetween(1, LIMITS.accepting());
 				assertThat(a.node().droppedHandshakes())
 					.as("every idle connection beyond the handshake limit counts as dropped")
@@ -79,7 +79,7 @@ class HandshakeFloodTests {
 				try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), a.node().port())) {
 					socket.shutdownOutput();
 					assertThat(socket.getInputStream().read())
-						.as("the node closes the connection of an abandoned handshake")
+						.as("the node closes the connection when the client stops sending before the handshake is complete")
 						.isEqualTo(-1);
 				}
 			}
@@ -89,11 +89,12 @@ class HandshakeFloodTests {
 	}
 
 	/**
-	 * Each handshake probes the existing link of the same name. Evicting the connection
-	 * must also free the thread that waits for the probe response.
+	 * If a new connection uses the name of a linked peer, its handshake thread probes
+	 * that peer and waits for a response. When the node evicts the new connection, the
+	 * thread must stop waiting.
 	 */
 	@Test
-	void whenManyConnectionsClaimSilentNodesNameShouldFreeThreadsOfEvictedOnes() throws Exception {
+	void whenManyConnectionsUseTheNameOfAnUnresponsivePeerShouldNotLeakHandshakeThreads() throws Exception {
 		List<Thread> threads = Collections.synchronizedList(new ArrayList<>());
 		List<RawLink> claims = new ArrayList<>();
 		try (TestNode a = start((options) -> options.limits(LIMITS).links((links) -> links.useThreads((task) -> {
@@ -103,7 +104,7 @@ class HandshakeFloodTests {
 		}))); RawLink silent = open(a)) {
 			assertThat(a.next()).startsWith("up " + NAME);
 			for (int i = 0; i < 20; i++) {
-				Awaitility.await("a new connection gets a handshake permit").until(() -> {
+				Awaitility.await("the node accepts a new connection for a handshake").until(() -> {
 					RawLink claim = RawLink.connect(a.node().port());
 					claims.add(claim);
 					return isAdmitted(claim);
@@ -149,7 +150,7 @@ class HandshakeFloodTests {
 			try (RawLink link = open(a)) {
 				assertThat(a.next()).startsWith("up " + NAME);
 			}
-			assertThat(a.node().droppedHandshakes()).as("no handshake is dropped, because no permit has leaked")
+			assertThat(a.node().droppedHandshakes()).as("connections that got no thread no longer count against the handshake limit, so no later handshake is dropped")
 				.isZero();
 		}
 	}

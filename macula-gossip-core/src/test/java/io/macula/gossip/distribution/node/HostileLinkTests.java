@@ -114,7 +114,7 @@ class HostileLinkTests {
 	}
 
 	@Test
-	void whenPeerOnlyTicksShouldKeepTheLink() throws Exception {
+	void whenPeerSendsOnlyTicksShouldKeepTheLink() throws Exception {
 		try (TestNode a = start((options) -> options.links((links) -> links.setTickTime(Duration.ofMillis(1200))));
 				RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -144,7 +144,7 @@ class HostileLinkTests {
 			}
 			silent.setSoTimeout(250);
 			assertThatExceptionOfType(SocketTimeoutException.class)
-				.as("one host gets at most two of the four dial permits")
+				.as("at most two of the four allowed concurrent dials go to the same host")
 				.isThrownBy(silent::accept);
 			for (int i = 0; i < 6; i++) {
 				assertThat(a.next()).matches("failed s\\d@127\\.0\\.0\\.1: no link within 1000 ms.*");
@@ -155,7 +155,7 @@ class HostileLinkTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void whenSeveralHostsDoNotAnswerShouldReservePermitForPreviouslyLinkedNode() throws Exception {
+	void whenDialsToUnknownNodesHangShouldStillDialPreviouslyLinkedNode() throws Exception {
 		try (ServerSocket silent = new ServerSocket(Loopback.freePort());
 				TestNode a = start((options) -> options.limits(LIMITS)
 					.links((links) -> links.setConnectTimeout(Duration.ofMillis(3000))))) {
@@ -169,10 +169,10 @@ class HostileLinkTests {
 			}
 			silent.setSoTimeout(250);
 			assertThatExceptionOfType(SocketTimeoutException.class)
-				.as("unknown nodes get at most three of the four dial permits")
+				.as("at most three of the four allowed concurrent dials go to nodes that were never linked")
 				.isThrownBy(silent::accept);
 			assertThat(accepted).extracting(Socket::getLocalAddress)
-				.as("each of the three hosts gets one dial")
+				.as("the three concurrent dials go to three different hosts")
 				.doesNotHaveDuplicates();
 			connect(a, "127.0.0.4", silent.getLocalPort(), 7, true);
 			connect(a, "127.0.0.5", silent.getLocalPort(), 8, true);
@@ -191,7 +191,7 @@ class HostileLinkTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void whenAddressWasVerifiedShouldConnectToItRegardlessOfDns() throws Exception {
+	void whenAddressIsGivenShouldConnectToItInsteadOfResolvingTheHostName() throws Exception {
 		InetAddress checked = InetAddress.getByName("127.0.0.3");
 		try (ServerSocket resolvedServer = new ServerSocket(Loopback.freePort(), 50, InetAddress.getLoopbackAddress());
 				ServerSocket verifiedServer = new ServerSocket(resolvedServer.getLocalPort(), 50, checked);
@@ -218,12 +218,12 @@ class HostileLinkTests {
 				.isThrownBy(() -> RawLink.open(a.node().port(), "b@127.0.0.1", incarnation, a.name()));
 			assertThat(b.node().probe(a.name())).isTrue();
 			assertThat(b.next()).isEqualTo("alive a@127.0.0.1");
-			assertThat(a.events().isEmpty()).as("the existing link is unaffected").isTrue();
+			assertThat(a.events().isEmpty()).as("the refused connection does not close or replace the existing link").isTrue();
 		}
 	}
 
 	@Test
-	void whenCookieIsWellKnownShouldRefuseNamesOfOtherHosts() throws Exception {
+	void whenCookieIsPublicShouldRefusePeerWhoseNameDoesNotMatchItsAddress() throws Exception {
 		try (TestNode a = start(TestNode.Options::open)) {
 			assertThatIOException()
 				.isThrownBy(() -> RawLink.open(a.node().port(), "billing-17@10.9.8.7", 77, a.name()));
@@ -260,13 +260,13 @@ class HostileLinkTests {
 			assertThat(a.next()).startsWith("failed evil@127.0.0.1: ");
 			evil.setSoTimeout(1);
 			assertThatExceptionOfType(SocketTimeoutException.class)
-				.as("the node does not reconnect with the accept-only cookie")
+				.as("the node does not dial again with a cookie that is configured only for incoming connections")
 				.isThrownBy(evil::accept);
 		}
 	}
 
 	@Test
-	void whenHandlersDoNotKeepUpShouldDropMessagesAndRefuseCalls() throws Exception {
+	void whenHandlerMailboxIsFullShouldDropMessagesAndRefuseCalls() throws Exception {
 		List<Runnable> pendingTasks = new ArrayList<>();
 		try (TestNode a = start((options) -> options.limits(LIMITS).handlers(pendingTasks::add));
 				TestNode b = TestNode.start(this.epmdPort, "b@127.0.0.1")) {

@@ -48,7 +48,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenConnectedAndClosedShouldNotifyBothNodes() throws Exception {
+	void bothNodesShouldBeNotifiedWhenLinkOpensAndCloses() throws Exception {
 		try (TestNode a = start("a");
 				TestNode b = start("b", (options) -> options.links((links) -> links.setHidden(false)))) {
 			a.connect("b@127.0.0.1");
@@ -82,11 +82,11 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenClosedShouldReportNoPort() throws Exception {
+	void whenNodeIsClosedPortShouldBeZero() throws Exception {
 		try (TestNode a = start("a")) {
 			assertThat(a.node().port()).isPositive();
 			a.close();
-			assertThat(a.node().port()).as("a closed node reports no port, because another process may reuse it")
+			assertThat(a.node().port()).as("port() is 0 after close(), because another process may reuse the old port")
 				.isZero();
 		}
 	}
@@ -129,7 +129,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenTwoLiveNodesShareNameShouldRefuseLaterOneWithReason() throws Exception {
+	void whenTwoLiveNodesShareNameShouldRefuseTheSecondNodeWithReason() throws Exception {
 		try (TestNode a = start("a");
 				TestNode first = start("b");
 				TestNode second = TestNode.create(this.epmdPort, "b@127.0.0.1", (options) -> {
@@ -194,7 +194,7 @@ class JavaLinkTests {
 
 	@Test
 	@EnabledForJreRange(min = JRE.JAVA_21)
-	void whenThreadsAreVirtualShouldLinkAndCall() throws Exception {
+	void linksAndCallsShouldWorkOnVirtualThreads() throws Exception {
 		ThreadFactory virtual = new VirtualThreadTaskExecutor("test-").getVirtualThreadFactory();
 		try (TestNode a = start("a", (options) -> options.links((links) -> links.useThreads(virtual)));
 				TestNode b = start("b", (options) -> options.links((links) -> links.useThreads(virtual)))) {
@@ -288,7 +288,7 @@ class JavaLinkTests {
 			Thread end = new Thread(a::close);
 			end.start();
 			assertThat(b.nextAtOnce()).startsWith("down a@127.0.0.1");
-			assertThat(end.isAlive()).as("close() is still waiting for the silent peer").isTrue();
+			assertThat(end.isAlive()).as("close() is still waiting for the unresponsive peer to close its end of the connection").isTrue();
 			end.join();
 			assertThat(Duration.ofNanos(System.nanoTime() - began)).isBetween(Duration.ofMillis(400),
 					Duration.ofSeconds(1));

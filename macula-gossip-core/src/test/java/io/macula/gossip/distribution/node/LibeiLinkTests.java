@@ -56,7 +56,7 @@ class LibeiLinkTests {
 	}
 
 	@Test
-	void shouldCallWithoutMonitor() throws Exception {
+	void callToCNodeShouldNotSendMonitorSignal() throws Exception {
 		CompletableFuture<Term> answer = this.java.node().call(C, "server", Term.of(7), LONG);
 		GenCall call = GenCall.read(nextMessage());
 		assertThat(call).isNotNull();
@@ -66,7 +66,7 @@ class LibeiLinkTests {
 	}
 
 	@Test
-	void whenCallTimesOutShouldSendNothingFurther() throws Exception {
+	void whenCallTimesOutOrIsCancelledShouldSendNoSignalToCNode() throws Exception {
 		assertThat(this.java.node().call(C, "server", Term.of(7), Duration.ofMillis(50)))
 			.failsWithin(Duration.ofSeconds(10))
 			.withThrowableThat()
@@ -78,14 +78,14 @@ class LibeiLinkTests {
 	}
 
 	@Test
-	void whenLinkIsOpenShouldAnswerProbeLocally() throws Exception {
+	void probeShouldReportLinkedCNodeAsAliveWithoutSendingAnything() throws Exception {
 		assertThat(this.java.node().probe(C)).isTrue();
 		assertThat(this.java.next()).isEqualTo("alive c@127.0.0.1");
 		assertThatNothingWasSent();
 	}
 
 	@Test
-	void whenLinkIsOpenShouldNotReplaceIt() throws Exception {
+	void whenCNodeIsAlreadyLinkedShouldRefuseNewConnectionWithSameName() throws Exception {
 		for (long creation : new long[] { 77, 78 }) {
 			assertThatIOException().isThrownBy(() -> RawLink.open(this.java.node().port(),
 					MemoryPeer.node(C.value(), MemoryPeer.LIBEI_FLAGS, creation), this.java.name()));

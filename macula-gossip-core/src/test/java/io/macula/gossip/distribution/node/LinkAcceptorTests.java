@@ -36,7 +36,8 @@ class LinkAcceptorTests {
 	private final AtomicInteger accepted = new AtomicInteger();
 
 	/**
-	 * Interrupting a virtual thread closes the server socket that it is blocked on.
+	 * Virtual threads need their own test, because interrupting a virtual thread closes
+	 * the server socket that it is blocked on.
 	 */
 	@Test
 	@Requires(VirtualThreads.class)

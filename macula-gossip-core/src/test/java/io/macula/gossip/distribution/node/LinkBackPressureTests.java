@@ -34,8 +34,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
- * Tests for the send queue of a link: its limits, its priorities and what counts as a
- * probe response.
+ * Tests for the send queue of a link: its limits and its priorities. Also tests which
+ * activity of a peer counts as a response to a liveness probe.
  */
 @Timeout(60)
 class LinkBackPressureTests {
@@ -46,7 +46,7 @@ class LinkBackPressureTests {
 			8 * 1024 * 1024, 10, 4, 16, 10, 10);
 
 	@Test
-	void whenPeerDoesNotReadShouldRefuseSendsAndKeepLinkWhileItIsActive() throws Exception {
+	void whenPeerStopsReadingShouldRefuseSendsWithoutClosingLink() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS)); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
 			NodeName peer = NodeName.of(NAME);
@@ -90,7 +90,7 @@ class LinkBackPressureTests {
 	}
 
 	@Test
-	void whenPeerSendsRequestsWithoutReadingShouldCloseLinkAtLimit() throws Exception {
+	void whenPeerNeverReadsRepliesShouldCloseLinkOnceSendQueueIsFull() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS)); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
 			assertThatIOException().isThrownBy(() -> sendRequestsWithoutReading(link));
@@ -99,7 +99,7 @@ class LinkBackPressureTests {
 	}
 
 	@Test
-	void whenPeerSendsRequestsWithoutReadingShouldStayWithinSharedBudget() throws Exception {
+	void whenPeerNeverReadsRepliesShouldCloseLinkOnceSharedMemoryBudgetIsExhausted() throws Exception {
 		DistributionLimits wide = new DistributionLimits(1024 * 1024, 100, 1024 * 1024 * 1024, 1024 * 1024, 256 * 1024,
 				10, 4, 16, 10, 10);
 		try (TestNode a = start((options) -> options.limits(wide)); RawLink link = open(a)) {
@@ -150,7 +150,7 @@ class LinkBackPressureTests {
 					small.add(i);
 				}
 			}
-			assertThat(small).as("the probe and the latest state message are sent back to back")
+			assertThat(small).as("no data frame is sent between the two high-priority frames (the probe and the state message)")
 				.containsExactly(small.get(0), small.get(0) + 1);
 			assertThat(small.get(0)).isLessThan(sent - 10);
 		}

@@ -32,8 +32,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
- * Tests the limits on links, pending calls and handshake time. Also tests that one peer
- * cannot interfere with a call to another.
+ * Tests the limits on links, pending calls and handshake time. Also tests that a peer
+ * cannot interfere with a call to a different peer.
  */
 @Tag("once")
 @Timeout(60)
@@ -53,7 +53,7 @@ class LinkCapTests {
 	private final int epmdPort = Loopback.freePort();
 
 	@Test
-	void whenAtLinkLimitShouldRefuseOtherNodes() throws Exception {
+	void whenLinkLimitIsReachedShouldRefuseAdditionalNodes() throws Exception {
 		try (TestNode a = start(2, 10); RawLink b = open(a, "b"); RawLink c = open(a, "c")) {
 			assertThat(List.of(a.next(), a.next())).as("both links are reported up, in any order")
 				.containsExactlyInAnyOrder("up b@127.0.0.1 hidden", "up c@127.0.0.1 hidden");
@@ -68,7 +68,7 @@ class LinkCapTests {
 	}
 
 	@Test
-	void whenCookieIsWellKnownShouldLimitLinksPerHost() throws Exception {
+	void whenCookieIsPublicShouldLimitLinksPerHost() throws Exception {
 		List<RawLink> links = new ArrayList<>();
 		try (TestNode a = start(66, 10, true)) {
 			for (int i = 0; i < 64; i++) {
@@ -86,10 +86,11 @@ class LinkCapTests {
 	}
 
 	/**
-	 * A node accepts both cookies while a key is being rolled out to an open cluster.
+	 * Node a accepts both a secret cookie and the publicly known cookie, as nodes do
+	 * while a secret is being introduced to a cluster that had none.
 	 */
 	@Test
-	void whenPeerUsesWellKnownCookieShouldRequireNameToMatchItsHost() throws Exception {
+	void whenPeerUsesPublicCookieShouldRequireItsNameToMatchItsAddress() throws Exception {
 		Cookies both = new Cookies(List.of(TestNode.COOKIE), List.of(Cookie.WELL_KNOWN));
 		try (TestNode a = TestNode.start(this.epmdPort, "a@127.0.0.1", (options) -> options.cookies(both));
 				TestNode guest = startPeer("guest@127.0.0.1", Cookie.WELL_KNOWN);
@@ -124,7 +125,7 @@ class LinkCapTests {
 	}
 
 	@Test
-	void whenAnotherNodeReportsProcessExitShouldKeepWaitingForCalledNode() throws Exception {
+	void whenExitSignalComesFromNodeThatWasNotCalledShouldKeepCallPending() throws Exception {
 		try (TestNode a = start(10, 10); RawLink b = open(a, "b"); RawLink c = open(a, "c")) {
 			assertThat(List.of(a.next(), a.next())).as("both links are reported up, in any order")
 				.containsExactlyInAnyOrder("up b@127.0.0.1 hidden", "up c@127.0.0.1 hidden");
@@ -143,7 +144,7 @@ class LinkCapTests {
 	}
 
 	@Test
-	void whenHandshakeStallsShouldCloseIt() throws Exception {
+	void whenHandshakeStallsShouldCloseConnection() throws Exception {
 		try (TestNode a = start(10, 10);
 				RawLink silent = RawLink.connect(a.node().port());
 				RawLink slow = RawLink.connect(a.node().port())) {

@@ -98,7 +98,7 @@ class LinkMemoryTests {
 					assertThat(a.next()).startsWith("up");
 					link.output().writeInt(FRAME);
 					link.output().write(new byte[FRAME - 1]);
-					Awaitility.await("the node has reserved memory for the incomplete message")
+					Awaitility.await("the node has reserved memory for the partly received message")
 						.until(() -> incoming.held() == FRAME);
 				}
 				assertThat(a.next()).startsWith("down");
@@ -154,7 +154,7 @@ class LinkMemoryTests {
 	}
 
 	@Test
-	void whenFrameStarvesOtherLinksBeyondTickTimeShouldSkipIt() throws Exception {
+	void whenSlowFrameKeepsMemoryFromOtherLinksLongerThanTickTimeShouldDropTheFrame() throws Exception {
 		DistributionLimits two = new DistributionLimits(FRAME, 100, FRAME, 2L * FRAME, BUDGET, 100, 4, 64, 1000, 10);
 		byte[] frame = Frames.sendToName(SENDER, "nobody", BinaryTerm.of(new byte[FRAME / 8 * 7]));
 		try (TestNode a = start(
@@ -163,11 +163,11 @@ class LinkMemoryTests {
 				RawLink other = RawLink.open(a.node().port(), "y@127.0.0.1", 77, a.name())) {
 			slowLink.output().writeInt(FRAME);
 			slowLink.output().write(frame);
-			Awaitility.await("the node has reserved memory for the incomplete message")
+			Awaitility.await("the node has reserved memory for the partly received message")
 				.until(() -> a.node().memory().incoming().held() == FRAME);
 			other.write(frame);
 			AtomicInteger more = new AtomicInteger(FRAME - frame.length);
-			Awaitility.await("the slow frame and the frame that waited for memory are both dropped").until(() -> {
+			Awaitility.await("the node drops both the slowly arriving frame and the second link's frame, for which no memory was free").until(() -> {
 				slowLink.output().write(0);
 				more.decrementAndGet();
 				other.output().writeInt(0);
@@ -183,7 +183,7 @@ class LinkMemoryTests {
 	}
 
 	@Test
-	void whenTricklingFragmentsStarveOtherLinksShouldSkipThem() throws Exception {
+	void whenSlowFragmentedMessageKeepsMemoryFromOtherLinksShouldDropTheMessage() throws Exception {
 		DistributionLimits few = new DistributionLimits(FRAME, 100, FRAME, FRAME / 2 * 3, BUDGET, 100, 4, 64, 1000, 10);
 		byte[] fragment = new byte[FRAME / 4];
 		byte[] frame = Frames.sendToName(SENDER, "nobody", BinaryTerm.of(new byte[FRAME / 8 * 7]));
@@ -197,7 +197,7 @@ class LinkMemoryTests {
 			slowLink.output().write(header);
 			slowLink.output().write(fragment);
 			slowLink.output().writeInt(60_000);
-			Awaitility.await("the node has reserved memory for the incomplete message")
+			Awaitility.await("the node has reserved memory for the partly received message")
 				.until(() -> a.node().memory().incoming().held() >= fragment.length);
 			Awaitility.await("the slow fragmented message is dropped and its memory is released").until(() -> {
 				slowLink.output().write(0);
@@ -261,7 +261,8 @@ class LinkMemoryTests {
 		byte[] control = Frames.sendToName(SENDER, name, Term.of(1));
 		ByteArrayOutputStream frame = new ByteArrayOutputStream();
 		DataOutputStream output = new DataOutputStream(frame);
-		// Leave out the placeholder payload, an integer of three bytes
+		// Copy the frame without its three-byte dummy payload, and append a compressed
+		// payload instead
 		output.write(control, 0, control.length - 3);
 		output.write(new byte[] { (byte) 131, 80 });
 		output.writeInt(FRAME / 2 + 5);

@@ -38,7 +38,7 @@ class LinkTakeOverTests {
 	private final int epmdPort = Loopback.freePort();
 
 	@Test
-	void whenPeerHasCookieShouldReplaceSilentLink() throws Exception {
+	void newConnectionWithCorrectCookieShouldReplaceUnresponsiveLink() throws Exception {
 		try (TestNode a = start(); WireScript script = new WireScript(this.epmdPort)) {
 			Socket silent = script.link(a.node().port(), LINKED, COOKIE);
 			assertThat(a.next()).startsWith("up " + LINKED);
@@ -51,11 +51,12 @@ class LinkTakeOverTests {
 	}
 
 	/**
-	 * A silent link may belong to a live node whose process is only paused.
+	 * An unresponsive link may belong to a live node that is only paused, so an
+	 * unauthenticated connection must not be able to close that link.
 	 */
 	@ParameterizedTest
 	@ValueSource(ints = { WireScript.CREATION, OTHER_CREATION })
-	void whenPeerLacksCookieShouldNotReplaceSilentLink(int creation) throws Exception {
+	void newConnectionWithWrongCookieShouldNotReplaceUnresponsiveLink(int creation) throws Exception {
 		try (TestNode a = start(); WireScript script = new WireScript(this.epmdPort)) {
 			Socket silent = script.link(a.node().port(), LINKED, COOKIE);
 			assertThat(a.next()).startsWith("up " + LINKED);
@@ -64,12 +65,12 @@ class LinkTakeOverTests {
 				assertThat(a.next()).startsWith("refused b@127.0.0.1 WRONG_COOKIE: ");
 			}
 			assertReachedBy(silent, a);
-			assertThat(a.events().isEmpty()).as("the existing link is unaffected").isTrue();
+			assertThat(a.events().isEmpty()).as("connections with a wrong cookie do not close or replace the existing link").isTrue();
 		}
 	}
 
 	@Test
-	void whenPeerLacksCookieShouldNotReplaceResponsiveLink() throws Exception {
+	void newConnectionWithWrongCookieShouldNotReplaceResponsiveLink() throws Exception {
 		try (TestNode a = start();
 				TestNode b = TestNode.start(this.epmdPort, LINKED);
 				WireScript script = new WireScript(this.epmdPort)) {
@@ -83,7 +84,7 @@ class LinkTakeOverTests {
 			assertThat(a.next()).startsWith("refused b@127.0.0.1 NOT_ALLOWED: another live node of this name");
 			assertThat(b.node().probe(a.name())).isTrue();
 			assertThat(b.next()).isEqualTo("alive a@127.0.0.1");
-			assertThat(a.events().isEmpty()).as("the existing link is unaffected").isTrue();
+			assertThat(a.events().isEmpty()).as("connections with a wrong cookie do not close or replace the existing link").isTrue();
 		}
 	}
 

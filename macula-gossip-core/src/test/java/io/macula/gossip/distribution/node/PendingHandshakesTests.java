@@ -20,7 +20,7 @@ class PendingHandshakesTests {
 	private final PendingHandshakes permits = new PendingHandshakes(4, this.now::get);
 
 	@Test
-	void shouldLimitSourceToHalfOfPermits() {
+	void oneAddressShouldGetAtMostHalfOfTheHandshakePermits() {
 		assertThat(this.permits.tryAcquire(from("10.0.0.1"))).isTrue();
 		assertThat(this.permits.tryAcquire(from("10.0.0.1"))).isTrue();
 		assertThat(this.permits.dropped()).isZero();
@@ -30,7 +30,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void shouldTreatIpv6NetworkAsOneSource() {
+	void addressesInOneIpv6NetworkShouldShareOneQuota() {
 		assertThat(this.permits.tryAcquire(from("2001:db8::1"))).isTrue();
 		assertThat(this.permits.tryAcquire(from("2001:db8::2"))).isTrue();
 		assertThat(this.permits.tryAcquire(from("2001:db8::3"))).isFalse();
@@ -38,7 +38,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void whenSourceIsAtQuotaShouldEvictItsOldestConnectionAfterGracePeriod() {
+	void whenAddressIsAtQuotaShouldEvictItsOldestConnectionAfterGracePeriod() {
 		FakeSocket oldest = from("10.0.0.1");
 		this.permits.tryAcquire(oldest);
 		advanceMillis(60);
@@ -50,31 +50,32 @@ class PendingHandshakesTests {
 		assertThat(this.permits.tryAcquire(from("10.0.0.1"))).isTrue();
 		assertThat(oldest.isClosed()).isTrue();
 		assertThat(second.isClosed()).isFalse();
-		assertThat(this.permits.dropped()).as("the refused connection and the evicted one both count as dropped")
+		assertThat(this.permits.dropped()).as("the refused connection and the evicted connection both count as dropped")
 			.isEqualTo(2);
-		// Both remaining connections are still in their grace period
+		// The next connection is refused, because both remaining connections are under
+		// 100 ms old and cannot be evicted yet
 		assertThat(this.permits.tryAcquire(from("10.0.0.1"))).isFalse();
 	}
 
 	@Test
-	void whenFullShouldEvictFromSourceWithMostPermits() {
+	void whenAllPermitsAreTakenShouldEvictConnectionOfAddressWithMostPermits() {
 		this.permits.tryAcquire(from("10.0.0.3"));
 		FakeSocket oldest = from("10.0.0.1");
 		this.permits.tryAcquire(oldest);
 		this.permits.tryAcquire(from("10.0.0.1"));
 		this.permits.tryAcquire(from("10.0.0.2"));
 		assertThat(this.permits.tryAcquire(from("10.0.0.1")))
-			.as("a source at its quota cannot evict its own connections during their grace period")
+			.as("a further connection from an address at its quota is refused while that address's connections are under 100 ms old")
 			.isFalse();
 		assertThat(this.permits.tryAcquire(from("10.0.0.4"))).isTrue();
 		assertThat(oldest.isClosed()).isTrue();
 		assertThat(this.permits.tryAcquire(from("10.0.0.5")))
-			.as("a source's only connection is not evicted during its grace period")
+			.as("the only connection from an address is not evicted during its first 100 ms")
 			.isFalse();
 	}
 
 	@Test
-	void whenTwoSourcesFloodShouldStillAdmitOthers() {
+	void whenTwoAddressesFloodTheNodeShouldStillAdmitOtherAddresses() {
 		for (int i = 0; i < 100; i++) {
 			advanceMillis(1);
 			this.permits.tryAcquire(from("10.0.0.1"));
@@ -92,7 +93,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void whenTwoNetworksFloodShouldStillAdmitOthers() {
+	void whenTwoIpv6NetworksFloodTheNodeShouldStillAdmitOtherNetworks() {
 		for (int i = 0; i < 100; i++) {
 			advanceMillis(1);
 			this.permits.tryAcquire(from("2001:db8:0:1::" + i));
@@ -102,7 +103,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void shouldReleasePermitOnlyOnce() {
+	void whenConnectionIsReleasedTwiceShouldFreeOnlyOnePermit() {
 		FakeSocket first = from("10.0.0.1");
 		this.permits.tryAcquire(first);
 		this.permits.tryAcquire(from("10.0.0.1"));
@@ -113,7 +114,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void shouldLimitAddressWithinItsNetworkQuota() {
+	void oneIpv6AddressShouldGetAtMostHalfOfItsNetworksQuota() {
 		PendingHandshakes eight = new PendingHandshakes(8, this.now::get);
 		FakeSocket busy = from("2001:db8::1");
 		assertThat(eight.tryAcquire(busy)).isTrue();
@@ -132,7 +133,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void whenBusiestAddressIsInGracePeriodShouldEvictOldestOtherConnection() {
+	void whenBusiestIpv6AddressHasOnlyNewConnectionsShouldEvictOldestConnectionInItsNetwork() {
 		PendingHandshakes eight = new PendingHandshakes(8, this.now::get);
 		FakeSocket silent = from("2001:db8::2");
 		eight.tryAcquire(silent);
@@ -142,12 +143,12 @@ class PendingHandshakesTests {
 		eight.tryAcquire(busy);
 		eight.tryAcquire(from("2001:db8::1"));
 		assertThat(eight.tryAcquire(from("2001:db8::4"))).isTrue();
-		assertThat(silent.isClosed()).as("the oldest connection whose grace period is over is evicted").isTrue();
+		assertThat(silent.isClosed()).as("the oldest connection is evicted once it is at least 100 ms old").isTrue();
 		assertThat(busy.isClosed()).isFalse();
 	}
 
 	@Test
-	void whenBusiestSourceIsInGracePeriodShouldEvictFromOtherSources() {
+	void whenBusiestAddressHasOnlyNewConnectionsShouldFirstEvictOlderConnectionsOfOtherAddresses() {
 		this.permits.tryAcquire(from("10.0.0.2"));
 		this.permits.tryAcquire(from("10.0.0.3"));
 		advanceMillis(100);
@@ -156,13 +157,13 @@ class PendingHandshakesTests {
 		assertThat(this.permits.tryAcquire(from("10.0.0.4"))).isTrue();
 		assertThat(this.permits.tryAcquire(from("10.0.0.5"))).isTrue();
 		assertThat(this.permits.tryAcquire(from("10.0.0.6")))
-			.as("a source with two permits loses one to a source with none, despite the grace period")
+			.as("a connection from a new address evicts one of two connections from the same address, even if both are under 100 ms old")
 			.isTrue();
 		assertThat(this.permits.tryAcquire(from("10.0.0.7"))).isFalse();
 	}
 
 	@Test
-	void releaseAndEvictionShouldBeMutuallyExclusive() {
+	void connectionShouldBeEitherReleasedOrEvictedButNeverBoth() {
 		FakeSocket done = from("10.0.0.1");
 		FakeSocket slow = from("10.0.0.1");
 		this.permits.tryAcquire(done);
@@ -177,7 +178,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void whenClosedShouldCloseAllHandshakes() {
+	void closeShouldCloseTheSocketsOfAllPendingHandshakes() {
 		FakeSocket one = from("10.0.0.1");
 		FakeSocket other = from("10.0.0.2");
 		this.permits.tryAcquire(one);

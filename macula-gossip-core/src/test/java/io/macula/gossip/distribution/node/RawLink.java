@@ -48,7 +48,8 @@ final class RawLink implements AutoCloseable {
 	 * Connect to a node and do the handshake.
 	 * @param port the port of the node
 	 * @param name the name to use
-	 * @param creation the creation to use
+	 * @param creation the Erlang creation number to send, which identifies one start of a
+	 * node
 	 * @param peer the name of the node
 	 * @return the link
 	 */
@@ -59,7 +60,7 @@ final class RawLink implements AutoCloseable {
 	/**
 	 * Connect to a node and do the handshake.
 	 * @param port the port of the node
-	 * @param self the name, flags and creation that this end sends
+	 * @param self the name, flags and Erlang creation number that the fake peer sends
 	 * @param peer the name of the node
 	 * @return the link
 	 */
@@ -70,7 +71,7 @@ final class RawLink implements AutoCloseable {
 	/**
 	 * Connect to a node and do the handshake.
 	 * @param port the port of the node
-	 * @param self the name, flags and creation that this end sends
+	 * @param self the name, flags and Erlang creation number that the fake peer sends
 	 * @param peer the name of the node
 	 * @param cookie the cookie to authenticate with
 	 * @return the link
@@ -131,9 +132,10 @@ final class RawLink implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until the node has read everything written so far. This method monitors an
-	 * unregistered name and waits for the exit signal. A tick would not work, because the
-	 * node also sends its own ticks and omits the reply if it has just written.
+	 * Wait until the node has read everything written so far. This method sends a monitor
+	 * request for an unregistered name, and waits for the exit signal that the node sends
+	 * in reply. A keep-alive tick cannot serve as the request, because the node does not
+	 * reply to every tick and also sends ticks unprompted.
 	 */
 	void awaitRead() throws IOException {
 		AtomTerm node = AtomTerm.of(this.self.name().value());
@@ -147,7 +149,7 @@ final class RawLink implements AutoCloseable {
 	/**
 	 * Send only the first handshake message, which carries the node name.
 	 * @param name the name
-	 * @param creation the creation
+	 * @param creation the Erlang creation number, which identifies one start of a node
 	 */
 	void sendName(String name, int creation) throws IOException {
 		byte[] bytes = name.getBytes(StandardCharsets.US_ASCII);

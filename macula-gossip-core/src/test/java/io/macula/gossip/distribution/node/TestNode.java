@@ -78,8 +78,8 @@ public final class TestNode implements AutoCloseable {
 	}
 
 	/**
-	 * Return the next event, waiting at most one second. A node must report an event
-	 * within that time unless detecting it requires a timeout.
+	 * Return the next event, waiting at most one second. Use this method to assert that
+	 * the node reports an event immediately, not after a timeout.
 	 * @return the event, or {@code nothing} if there is none in time
 	 */
 	String nextAtOnce() throws InterruptedException {

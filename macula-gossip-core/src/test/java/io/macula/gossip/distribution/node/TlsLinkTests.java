@@ -57,7 +57,7 @@ class TlsLinkTests {
 	}
 
 	@Test
-	void whenBothUseTlsShouldLinkAndReportClose() throws Exception {
+	void whenBothNodesUseTlsShouldLinkAndDeliverLargeCalls() throws Exception {
 		try (TestNode a = tls(JAVA); TestNode b = tls(BEAM)) {
 			a.connect(BEAM);
 			assertThat(a.next()).isEqualTo("up b@127.0.0.1 hidden");
@@ -72,7 +72,7 @@ class TlsLinkTests {
 	}
 
 	@Test
-	void whenOnlyOneUsesTlsShouldFailWithReason() throws Exception {
+	void whenOnlyOneNodeUsesTlsShouldFailToLinkWithReason() throws Exception {
 		try (TestNode a = tls(JAVA);
 				TestNode b = TestNode.start(this.epmdPort, BEAM,
 						(options) -> options.links((links) -> links.setConnectTimeout(Duration.ofSeconds(2))))) {
@@ -174,8 +174,8 @@ class TlsLinkTests {
 	@ParameterizedTest
 	@CsvSource({ "tlsv1.2, false", "tlsv1.3, false", "tlsv1.2, true", "tlsv1.3, true" })
 	void whenErlangUsesTlsShouldLinkInEitherDirection(String version, boolean verifyHost) throws Exception {
-		// OTP matches the host against the certificate's DNS names, never its IP
-		// addresses
+		// Both node names use localhost, because OTP matches the host only against a
+		// certificate's DNS names, never against its IP addresses
 		try (TestNode java = tls("java@localhost", "node", verifyHost);
 				BeamNode beam = BeamNode.start(this.epmdPort, "-sname", "b@localhost", "-start_epmd", "false",
 						"-proto_dist", "inet_tls", "-ssl_dist_optfile", certificates.erlangOptions().toString(), "-ssl",

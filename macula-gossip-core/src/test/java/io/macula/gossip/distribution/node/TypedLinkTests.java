@@ -95,7 +95,7 @@ class TypedLinkTests {
 	}
 
 	@Test
-	void nodeShouldAdvertiseTypedMessages() throws Exception {
+	void handshakeShouldAdvertiseSupportForMessagesWithTypeInformation() throws Exception {
 		try (RawLink link = link(true)) {
 			assertThat(link.peer().flags() & TYPED).isEqualTo(TYPED);
 		}

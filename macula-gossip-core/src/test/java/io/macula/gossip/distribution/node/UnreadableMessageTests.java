@@ -72,7 +72,7 @@ class UnreadableMessageTests {
 	}
 
 	@Test
-	void whenMessageIsUnreadableShouldCountItAndKeepLink() throws Exception {
+	void whenMessageIsUnreadableShouldCountItAsDroppedAndKeepLink() throws Exception {
 		this.link.write(frameWithUnknownTag(Term.of(7)));
 		Awaitility.await("the unreadable message counts as dropped")
 			.until(() -> this.java.node().droppedMessages() == 1);

@@ -64,7 +64,7 @@ class VisibleNodeTests {
 	}
 
 	@Test
-	void shouldNotBlockGlobalNamesAndLocks() throws Exception {
+	void visibleJavaNodeShouldNotBlockErlangGlobalNameRegistrationOrLocks() throws Exception {
 		assertThat(evalWithTimeout(this.b, "global:sync()")).isEqualTo("ok");
 		assertThat(evalWithTimeout(this.c, "global:sync()")).isEqualTo("ok");
 		assertThat(evalWithTimeout(this.b, "global:register_name(one, whereis(init))")).isEqualTo("yes");
@@ -76,7 +76,7 @@ class VisibleNodeTests {
 	}
 
 	@Test
-	void shouldNotBlockJoiningErlangNodes() throws Exception {
+	void visibleJavaNodeShouldNotPreventErlangNodesFromJoining() throws Exception {
 		assertThat(evalWithTimeout(this.b, "global:register_name(one, whereis(init))")).isEqualTo("yes");
 		try (BeamNode d = beam("d")) {
 			assertThat(d.eval("net_adm:ping('java@127.0.0.1')")).isEqualTo("pong");
@@ -102,7 +102,7 @@ class VisibleNodeTests {
 	}
 
 	@Test
-	void shouldNotDisturbProcessGroups() throws Exception {
+	void visibleJavaNodeShouldNotDisturbErlangProcessGroups() throws Exception {
 		this.b.eval("pg:start(scope)");
 		this.c.eval("pg:start(scope)");
 		assertThat(evalWithTimeout(this.b, "pg:join(scope, group, whereis(init))")).isEqualTo("ok");
@@ -111,7 +111,7 @@ class VisibleNodeTests {
 	}
 
 	@Test
-	void whenErlangMulticallsShouldReturnErrorWithoutBlocking() throws Exception {
+	void whenErlangCallsAllNodesShouldReturnErrorForJavaNodeWithoutBlocking() throws Exception {
 		assertThat(evalWithTimeout(this.b, "lists:sort(element(1, rpc:multicall(nodes(), erlang, node, [])))"))
 			.isEqualTo("['c@127.0.0.1',{badrpc,notsup}]");
 		assertThat(evalWithTimeout(this.b, "lists:sort(erpc:multicall(nodes(), erlang, node, []))"))
@@ -122,7 +122,8 @@ class VisibleNodeTests {
 			.isEqualTo("['c@127.0.0.1','java@127.0.0.1']");
 	}
 
-	// Calls to the global name server have no timeout of their own
+	// Add a timeout, because calls to Erlang's global name server would otherwise block
+	// forever if the server hangs
 	private static String evalWithTimeout(BeamNode beam, String expression) throws Exception {
 		return beam.eval("S = self(), spawn(fun() -> S ! {result, catch " + expression
 				+ "} end), receive {result, R} -> R after 10000 -> hangs end");
