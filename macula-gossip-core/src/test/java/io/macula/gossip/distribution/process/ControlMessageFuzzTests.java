@@ -30,7 +30,8 @@ class ControlMessageFuzzTests {
 	private static final ParserCost COST = new ParserCost(ControlMessageFuzzTests.class, 400);
 
 	/**
-	 * The extra allocation allowed for each compressed term, expressed in input bytes.
+	 * The parser's allocation limit grows with the input length. Each compressed term
+	 * counts as this many extra input bytes, to allow for decompressing it.
 	 */
 	private static final long INFLATED = 2L * LIMITS.bytes() / 400 + LIMITS.elements();
 
@@ -45,7 +46,7 @@ class ControlMessageFuzzTests {
 
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
 	void anyFrameShouldBeControlMessageOrCloseLink(byte[] bytes) throws Exception {
-		// An empty frame is a tick
+		// Skip an empty frame, which is a keep-alive tick and not a control message
 		if (bytes.length == 0) {
 			return;
 		}

@@ -31,7 +31,7 @@ class HandlerFailuresTests {
 	}
 
 	@Test
-	void whenCauseIsCircularShouldTerminate() {
+	void whenCauseChainIsCircularDescribeShouldNotLoopForever() {
 		Exception one = new IllegalStateException("one");
 		Exception two = new IllegalStateException("two", one);
 		one.initCause(two);

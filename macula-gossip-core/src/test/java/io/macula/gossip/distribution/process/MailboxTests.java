@@ -58,7 +58,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void whenFullShouldCountDropsAndReportOncePerBurst() {
+	void whenMailboxIsFullShouldReportEachBurstOfDroppedMessagesOnce() {
 		Mailbox mailbox = mailbox(this.tasks::add);
 		post(mailbox, CAPACITY + 3);
 		assertThat(this.refused).isEqualTo(3);
@@ -75,7 +75,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void whenStillNearlyFullShouldContinueSameDropBurst() {
+	void whenMailboxOverflowsAgainWhileNearlyFullShouldReportAllDropsAsOneBurst() {
 		List<Mailbox> mailboxes = new ArrayList<>();
 		mailboxes.add(mailbox(this.tasks::add, () -> {
 			if (this.delivered == 1) {
@@ -89,7 +89,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void whenExecutorRejectsShouldDropMessagesAndKeepMailbox() {
+	void whenExecutorRejectsTasksShouldDropMessagesUntilItAcceptsTasksAgain() {
 		boolean[] rejecting = { true };
 		Mailbox mailbox = mailbox((task) -> {
 			if (rejecting[0]) {
@@ -144,7 +144,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void whenPostedConcurrentlyShouldKeepExactCounts() throws Exception {
+	void whenThreadsPostConcurrentlyShouldCountEveryDroppedMessage() throws Exception {
 		Mailbox mailbox = mailbox(this.tasks::add);
 		List<Thread> senders = new ArrayList<>();
 		for (int i = 0; i < 4; i++) {
