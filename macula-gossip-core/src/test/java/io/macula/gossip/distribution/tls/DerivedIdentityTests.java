@@ -23,7 +23,7 @@ class DerivedIdentityTests {
 	 * The expected values were computed with OpenSSL.
 	 */
 	@Test
-	void derivationShouldMatchWireFormat() throws GeneralSecurityException {
+	void publicKeyAndServerNameDerivedFromCookieShouldMatchReferenceValues() throws GeneralSecurityException {
 		X509Certificate certificate = DerivedIdentity.of(COOKIE).certificate();
 		certificate.verify(certificate.getPublicKey());
 		assertThat(HexFormat.of().formatHex(certificate.getPublicKey().getEncoded()))
@@ -32,7 +32,7 @@ class DerivedIdentityTests {
 	}
 
 	@Test
-	void whenACertificateHasAnotherKeyShouldNotTrustIt() throws GeneralSecurityException {
+	void whenCertificateIsDerivedFromADifferentCookieShouldNotTrustIt() throws GeneralSecurityException {
 		DerivedTrustManager trust = new DerivedTrustManager(List.of(DerivedIdentity.of(COOKIE)));
 		X509Certificate[] own = { DerivedIdentity.of(COOKIE).certificate() };
 		X509Certificate[] other = { DerivedIdentity.of(Cookie.of("other")).certificate(), own[0] };
