@@ -48,7 +48,7 @@ class DistributionSettingsTests {
 	}
 
 	@Test
-	void whenLinkSettingsChangeLaterShouldKeepOriginalValues() {
+	void whenLinkSettingsAreModifiedAfterConstructionShouldKeepOriginalValues() {
 		LinkSettings links = new LinkSettings();
 		DistributionSettings settings = settings(NAME, links);
 		links.setHidden(false);
@@ -64,7 +64,7 @@ class DistributionSettingsTests {
 	}
 
 	@Test
-	void whenPortIsInUseShouldFailToStartWithAdvice() throws Exception {
+	void whenPortIsInUseShouldFailToStartAndSuggestAnotherPort() throws Exception {
 		try (ServerSocket taken = new ServerSocket(Loopback.freePort());
 				TestNode node = TestNode.create(Loopback.freePort(), "a@127.0.0.1",
 						(options) -> options.links((links) -> links.setPort(taken.getLocalPort())))) {
