@@ -75,7 +75,7 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void whenAttackerReflectsTheHandshakeShouldNotAnswerOwnChallenge() throws Exception {
+	void whenAttackerRelaysANodesHandshakeBackToItShouldAbortTheHandshake() throws Exception {
 		startVictim((builder) -> builder.links((links) -> links.setConnectTo(ConnectTo.ANNOUNCED)));
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			announce("MACULA_GOSSIP:evil@127.0.0.1");
@@ -100,7 +100,7 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void whenConnectToIsAnnouncedShouldBeOpenToARelayedHandshake() throws Exception {
+	void whenConnectToSettingIsAnnouncedShouldBeVulnerableToAHandshakeRelayAttack() throws Exception {
 		startVictim((builder) -> builder.links((links) -> links.setConnectTo(ConnectTo.ANNOUNCED)));
 		node("other@127.0.0.1", (builder) -> builder).start();
 		await().until(() -> this.recorder.events.contains("NodeUpEvent other@127.0.0.1"));
@@ -113,7 +113,7 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void whenConnectToIsDefaultShouldGiveAnAttackerNoHandshakeToRelay() throws Exception {
+	void whenConnectToSettingIsDefaultShouldNotDialAnAttackerWhoAnnouncesItself() throws Exception {
 		GossipClusterService victim = startVictim((builder) -> builder);
 		GossipClusterService other = node("other@127.0.0.1", (builder) -> builder);
 		other.start();
@@ -133,12 +133,12 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void whenConnectToIsAnnouncedShouldDialTheSenderOfAReplay() throws Exception {
+	void whenConnectToSettingIsAnnouncedShouldDialTheSenderOfAReplayedAnnouncement() throws Exception {
 		replay(ConnectTo.ANNOUNCED, true);
 	}
 
 	@Test
-	void whenPeerRespondsWithTheOldCookieShouldDialWithThatCookieOnly() throws Exception {
+	void whenPeerAnswersTheChallengeWithTheOldCookieShouldDialItOnlyWithTheOldCookie() throws Exception {
 		victimRotatingItsCookie().start();
 		try (ServerSocket server = this.script.listenAs("evil"); DatagramChannel evil = Loopback.openSender()) {
 			ChallengeFormat old = new ChallengeFormat(List.of(ChallengeFormat.key("", "old")));
@@ -170,12 +170,13 @@ class AdmissionAttackTests {
 	}
 
 	/**
-	 * BEAM nodes are redialled without a challenge, but a JVM node that does not respond
-	 * must not be treated as one. Otherwise, an attacker who takes over its name would
-	 * receive a handshake made with the cookie.
+	 * After a link breaks, a BEAM node is redialled without a UDP challenge. A JVM node
+	 * that does not answer the challenge must not be mistaken for a BEAM node. Otherwise,
+	 * an attacker who takes over the JVM node's name would receive a handshake made with
+	 * the cookie.
 	 */
 	@Test
-	void whenLinkToAJvmNodeBreaksShouldNotRedialWithoutAChallengeResponse() throws Exception {
+	void whenLinkToAJvmNodeBreaksShouldNotRedialUnlessThatNodeAnswersAChallenge() throws Exception {
 		GossipClusterService victim = startVictim((builder) -> builder);
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			Socket link = this.script.linkAsJvm(this.script.portOf("victim"), EVIL.value(),
@@ -208,7 +209,8 @@ class AdmissionAttackTests {
 	}
 
 	/**
-	 * Assert that the next two dials do not use the given cookie either.
+	 * Accept the victim's next two connection attempts, and assert that neither uses the
+	 * given cookie.
 	 */
 	private static void assertRetriesDoNotUseCookie(ServerSocket server, String cookie) throws IOException {
 		for (int i = 0; i < 2; i++) {
@@ -219,8 +221,8 @@ class AdmissionAttackTests {
 	}
 
 	/**
-	 * Keep announcing the attacker's node, and respond to each challenge with the
-	 * format's key.
+	 * Keep announcing the attacker's node, and answer each challenge with a response that
+	 * is signed by the given format.
 	 */
 	private void announceAndRespond(DatagramChannel evil, ChallengeFormat format, int port) {
 		try (Selector selector = Selector.open()) {
@@ -258,7 +260,8 @@ class AdmissionAttackTests {
 			recorded = record(groupListener, "MACULA_GOSSIP:" + name);
 		}
 		NodeName node = NodeName.of(name + "@127.0.0.1");
-		// The link's handshake also shows that the node supports challenges
+		// Wait for a link, because its handshake informs the victim that the member can
+		// answer UDP challenges
 		await().until(() -> victim.getConnected().contains(node));
 		member.stop();
 		await().until(() -> !victim.getConnected().contains(node));

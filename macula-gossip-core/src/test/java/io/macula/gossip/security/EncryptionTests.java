@@ -46,7 +46,7 @@ class EncryptionTests {
 
 	@ParameterizedTest
 	@CsvSource({ "PREFERRED,PREFERRED,true", "PREFERRED,REQUIRED,true", "PREFERRED,OFF,false", "OFF,OFF,false" })
-	void whenTwoNodesLinkShouldEncryptIfBothCan(Encryption first, Encryption second, boolean encrypted) {
+	void linkShouldBeEncryptedOnlyIfBothNodesEnableEncryption(Encryption first, Encryption second, boolean encrypted) {
 		GossipClusterService node = node("a", first);
 		assertLinked(node, node("b", second), encrypted);
 		assertThat(node.getConnected()).extracting(node::isEncrypted).containsExactly(encrypted);
@@ -61,13 +61,13 @@ class EncryptionTests {
 	}
 
 	@Test
-	void whenAKeyIsRotatedShouldEncryptInEachStep() {
+	void whenOnlyOneNodeHasRotatedItsSecretShouldStillEncryptTheLink() {
 		assertLinked(node("a", (builder) -> builder.secret("old")),
 				node("b", (builder) -> builder.secret("new").acceptedSecrets(List.of("old"))), true);
 	}
 
 	@Test
-	void whenAFirstKeyIsAddedShouldEncryptBetweenTheNodesThatHaveIt() {
+	void whenOnlySomeNodesHaveASecretShouldEncryptOnlyTheLinksBetweenThoseNodes() {
 		UnaryOperator<GossipClusterBuilder> transitional = (builder) -> builder.secret("hush")
 			.links((links) -> links.setAcceptedCookies(List.of("macula")));
 		GossipClusterService first = node("a", transitional);
@@ -76,7 +76,7 @@ class EncryptionTests {
 	}
 
 	@Test
-	void whenEncryptionIsRequiredShouldRefuseANodeThatDoesNotEncryptAndExplainIt(CapturedOutput output) {
+	void whenEncryptionIsRequiredShouldRefuseAnUnencryptedPeerWithAnExplanation(CapturedOutput output) {
 		GossipClusterService strict = node("a", Encryption.REQUIRED);
 		GossipClusterService clear = node("b", Encryption.OFF);
 		strict.start();
@@ -90,7 +90,7 @@ class EncryptionTests {
 	}
 
 	@Test
-	void whenEncryptionIsRequiredWithoutAKeyShouldFail() {
+	void whenEncryptionIsRequiredWithoutAKeyShouldRejectTheConfiguration() {
 		assertThatExceptionOfType(GossipConfigurationException.class)
 			.isThrownBy(
 					() -> node("a", (builder) -> builder.links((links) -> links.setEncryption(Encryption.REQUIRED))))
@@ -98,7 +98,7 @@ class EncryptionTests {
 	}
 
 	@Test
-	void whenTheRuntimeLacksTheAlgorithmsShouldWarnAndLinkUnencrypted(CapturedOutput output) {
+	void whenTheJvmLacksEllipticCurveSupportShouldLinkUnencryptedWithAWarning(CapturedOutput output) {
 		Provider curves = Security.getProvider("SunEC");
 		int position = List.of(Security.getProviders()).indexOf(curves) + 1;
 		Security.removeProvider(curves.getName());
@@ -114,7 +114,7 @@ class EncryptionTests {
 	}
 
 	@Test
-	void whenAPeerStallsDuringTlsShouldCloseItsConnectionAndLinkWithOthers() throws IOException {
+	void whenAPeerStallsInTheTlsHandshakeShouldDisconnectItWithoutBlockingOtherLinks() throws IOException {
 		int port = Loopback.freePort();
 		GossipClusterService node = node("a",
 				(builder) -> builder.secret("hush").links((links) -> links.setPort(port)));

@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for nodes that share a key and name different environments.
+ * Tests for nodes that share a key but have different {@code environment} settings.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class EnvironmentTests {
@@ -38,7 +38,7 @@ class EnvironmentTests {
 	}
 
 	@Test
-	void whenEnvironmentsDifferShouldNeverComeUpOrRedial() {
+	void whenTwoNodesHaveDifferentEnvironmentsShouldRefuseTheLinkWithoutRetrying() {
 		GossipClusterService production = start("a",
 				(builder) -> builder.environment("production").listener(this.events));
 		GossipClusterService staging = start("b", (builder) -> builder.environment("staging").listener(this.events));
@@ -56,7 +56,7 @@ class EnvironmentTests {
 	}
 
 	@Test
-	void whenASeedHasNoEnvironmentShouldLinkWithBothEnvironmentsAndKeepThemApart(CapturedOutput output) {
+	void whenTwoEnvironmentsShareAPeerThatHasNoEnvironmentShouldNotDiscoverEachOther(CapturedOutput output) {
 		GossipClusterService seed = start("seed", (builder) -> builder);
 		GossipClusterService first = seeded("a", "production");
 		GossipClusterService second = seeded("b", "production");
@@ -70,7 +70,7 @@ class EnvironmentTests {
 	}
 
 	@Test
-	void whenEnvironmentIsInvalidOrSetInHeartbeatModeShouldFail() {
+	void whenEnvironmentIsInvalidOrSetInHeartbeatModeShouldRejectTheConfiguration() {
 		assertThatExceptionOfType(GossipConfigurationException.class)
 			.isThrownBy(() -> start("a", (builder) -> builder.environment("two words")))
 			.withMessageContaining("environment");

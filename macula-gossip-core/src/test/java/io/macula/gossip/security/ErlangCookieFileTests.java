@@ -25,8 +25,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that a node of an open cluster accepts the cookie in its user's
- * {@code .erlang.cookie}, but never dials with it. An attacker could relay that handshake
- * to the user's BEAM nodes.
+ * {@code .erlang.cookie}, but never uses that cookie for outgoing connections. If it did,
+ * an attacker could relay the handshake to the user's BEAM nodes.
  */
 @Timeout(60)
 class ErlangCookieFileTests {
@@ -63,14 +63,14 @@ class ErlangCookieFileTests {
 	}
 
 	@Test
-	void whenPeerRefusesTheOpenClusterCookieShouldTryNoOther() throws Exception {
+	void whenPeerRefusesTheOpenClusterCookieShouldNotRetryWithTheCookieFromTheFile() throws Exception {
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			assertDialsUseOnlyTheOpenClusterCookie(server);
 		}
 	}
 
 	@Test
-	void whenPeerLinkedWithTheFileCookieShouldNotRedialWithIt() throws Exception {
+	void whenPeerHasLinkedWithTheCookieFromTheFileShouldNotUseThatCookieToRedial() throws Exception {
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			this.script.link(this.script.portOf("victim"), EVIL, "from-file").close();
 			assertDialsUseOnlyTheOpenClusterCookie(server);

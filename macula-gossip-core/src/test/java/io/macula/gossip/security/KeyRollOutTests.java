@@ -43,7 +43,7 @@ class KeyRollOutTests {
 	}
 
 	@Test
-	void whenSecretIsAddedToAClusterWithACookieShouldStayOneCluster(CapturedOutput output) {
+	void whenSecretIsRolledOutToAClusterWithACookieShouldKeepAllNodesConnected(CapturedOutput output) {
 		Consumer<LinkSettings> cookie = (links) -> links.setCookie("cookie");
 		UnaryOperator<GossipClusterBuilder> before = (builder) -> builder.links(cookie);
 		UnaryOperator<GossipClusterBuilder> first = (builder) -> builder.links(cookie).acceptedSecrets(List.of("hush"));
@@ -54,7 +54,7 @@ class KeyRollOutTests {
 	}
 
 	@Test
-	void whenSecretIsAddedToAnOpenClusterShouldStayOneCluster(CapturedOutput output) {
+	void whenSecretIsRolledOutToAnOpenClusterShouldKeepAllNodesConnected(CapturedOutput output) {
 		UnaryOperator<GossipClusterBuilder> after = (builder) -> builder.secret("hush");
 		UnaryOperator<GossipClusterBuilder> transitional = (builder) -> after.apply(builder)
 			.links((links) -> links.setAcceptedCookies(List.of(CookieChoice.OPEN_CLUSTER)));
@@ -64,7 +64,7 @@ class KeyRollOutTests {
 	}
 
 	@Test
-	void whenCookieIsAddedToAnOpenClusterShouldStayOneCluster(CapturedOutput output) {
+	void whenCookieIsRolledOutToAnOpenClusterShouldKeepAllNodesConnected(CapturedOutput output) {
 		UnaryOperator<GossipClusterBuilder> after = (builder) -> builder.links((links) -> links.setCookie("cookie"));
 		UnaryOperator<GossipClusterBuilder> transitional = (builder) -> after.apply(builder)
 			.links((links) -> links.setAcceptedCookies(List.of(CookieChoice.OPEN_CLUSTER)));
@@ -74,7 +74,7 @@ class KeyRollOutTests {
 	}
 
 	@Test
-	void whenSecretIsCombinedWithThePublicCookieShouldWarn(CapturedOutput output) {
+	void whenSecretIsCombinedWithThePubliclyKnownDefaultCookieShouldWarn(CapturedOutput output) {
 		node("a", (builder) -> builder.secret("hush").links((links) -> links.setCookie(CookieChoice.OPEN_CLUSTER)))
 			.start();
 		assertThat(output).contains(WARNING);

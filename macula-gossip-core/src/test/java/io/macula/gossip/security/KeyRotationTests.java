@@ -66,7 +66,7 @@ class KeyRotationTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void whenKeysAreRotatedShouldReportOnlyRestartedNodesDownAndReadmitAnAbsentNode(ConnectionMode mode) {
+	void whenKeysAreRotatedByRollingRestartsShouldReportOnlyTheStoppedNodesDown(ConnectionMode mode) {
 		NAMES.forEach((name) -> start(name, mode, OLD));
 		awaitFullMesh();
 		this.load.initialize();
@@ -85,7 +85,7 @@ class KeyRotationTests {
 		NAMES.forEach((name) -> restart(name, mode, NEW));
 
 		if (mode == ConnectionMode.DISTRIBUTION) {
-			assertThat(this.handled.sum()).as("messages handled").isGreaterThan(1000);
+			assertThat(this.handled.sum()).as("messages that the nodes handled during the key rotation").isGreaterThan(1000);
 		}
 		String reason = (mode == ConnectionMode.DISTRIBUTION) ? " LINK_CLOSED" : " LEFT";
 		for (NodeRun run : this.allRuns) {
@@ -97,7 +97,7 @@ class KeyRotationTests {
 			}
 			Map<String, Integer> restarts = new TreeMap<>();
 			run.stopsOfOthers.forEach((name, times) -> restarts.put("NodeDownEvent " + name + reason, times));
-			assertThat(downs).as("down events that %s reported during one run", run.name).isEqualTo(restarts);
+			assertThat(downs).as("down events that %s reported between its start and its stop", run.name).isEqualTo(restarts);
 		}
 	}
 
@@ -161,8 +161,8 @@ class KeyRotationTests {
 	}
 
 	/**
-	 * One run of a node from start to stop, with the number of times that each other node
-	 * stopped during it.
+	 * A node's lifetime from one start to the next stop. It counts how often each of the
+	 * other nodes was stopped in that period.
 	 */
 	private record NodeRun(String name, GossipClusterService service, TestCluster.Recorder recorder,
 			Map<String, Integer> stopsOfOthers) {

@@ -41,7 +41,7 @@ class LinkAuthenticationTests {
 	}
 
 	@Test
-	void whenHandshakesAreDroppedShouldKeepTheCountAcrossARestart() throws Exception {
+	void droppedHandshakeCounterShouldKeepItsValueWhenTheNodeRestarts() throws Exception {
 		this.a.start();
 		try (WireScript script = new WireScript(this.cluster.epmdPort())) {
 			connectManyTimes(script);
@@ -69,7 +69,7 @@ class LinkAuthenticationTests {
 	}
 
 	@Test
-	void whenPeerHasAnotherCookieShouldReportACookieErrorAndNoUpEvent() {
+	void whenPeerHasADifferentCookieShouldReportACookieErrorInsteadOfLinking() {
 		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1",
 				(builder) -> builder.links((links) -> links.setCookie("another")));
 		this.a.start();
@@ -91,7 +91,7 @@ class LinkAuthenticationTests {
 	}
 
 	@Test
-	void whenSecretIsRotatedNodeByNodeShouldKeepTheLinks() {
+	void whenNodesHaveDifferentSecretsButAcceptEachOthersSecretShouldLink() {
 		GossipClusterService before = rotating("before@127.0.0.1", "old", List.of("new"));
 		GossipClusterService after = rotating("after@127.0.0.1", "new", List.of("old"));
 		before.start();
@@ -105,7 +105,7 @@ class LinkAuthenticationTests {
 	}
 
 	@Test
-	void forgedAnnouncementShouldNotAddMember() throws Exception {
+	void whenAnnouncementIsForgedShouldNotReportTheAnnouncedNodeUp() throws Exception {
 		this.a.start();
 		NodeName ghost = NodeName.of("ghost@127.0.0.1");
 		await().until(() -> {

@@ -18,8 +18,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for a hostile host on the same LANs. It uses the names of other hosts, and tries
- * services that are meant only for local programs or for one LAN.
+ * Tests that a node resists a hostile host on its LANs. The hostile host uses node names
+ * that belong to other hosts. It also connects to services that are meant only for local
+ * programs or for a different LAN.
  */
 @Tag("timed")
 @Tag("once")
@@ -75,7 +76,7 @@ class NamespaceTrustTests {
 	}
 
 	@Test
-	void whenClusterIsOpenShouldNeitherDialNorAcceptANameOfAnotherHost() {
+	void whenClusterIsOpenShouldNotLinkWithANodeWhoseNameDoesNotMatchItsAddress() {
 		awaitErrors("open",
 				"local@127.0.0.1 DISCOVERED its announcement came from 10.77.0.2, but its host is 127.0.0.1",
 				"local@127.0.0.1 DISCOVERED the node connects from 10.77.0.2, but its host is 127.0.0.1",
@@ -85,7 +86,7 @@ class NamespaceTrustTests {
 	}
 
 	@Test
-	void whenClusterHasASecretShouldNotDialANameOfAnotherHost() {
+	void whenClusterHasASecretShouldNotDialANodeWhoseNameDoesNotMatchItsAddress() {
 		awaitErrors("keyed",
 				"keyed-local@127.0.0.1 DISCOVERED its announcement came from 10.77.0.2, but its host is 127.0.0.1",
 				"keyed-billing@10.77.0.9 DISCOVERED its announcement came from 10.77.0.2, but its host is 10.77.0.9");
@@ -93,7 +94,7 @@ class NamespaceTrustTests {
 	}
 
 	@Test
-	void epmdShouldRegisterOnlyLocalPrograms() {
+	void embeddedEpmdShouldAcceptRegistrationsOnlyFromItsOwnHost() {
 		awaitErrors("open");
 		assertThat(lan.run("exec", 2, "bash", "-c", REGISTER)).as("EPMD's response to a registration from another host")
 			.isBlank();
@@ -101,7 +102,7 @@ class NamespaceTrustTests {
 	}
 
 	@Test
-	void whenConnectionArrivesOnAnUnselectedInterfaceShouldRefuseIt() {
+	void whenRemoteHostConnectsOnAnInterfaceThatIsNotConfiguredShouldRefuseTheConnection() {
 		awaitErrors("open");
 		lan.run("plug", 1, 2);
 		lan.run("plug", 2, 2);
@@ -113,11 +114,11 @@ class NamespaceTrustTests {
 		assertThat(beginHandshake("10.78.0", port("all", 4371))).isEqualTo("sok");
 
 		assertThat(names(2, "10.77.0.1", 4369)).contains("name victim at port ");
-		assertThat(names(2, "10.78.0.1", 4369)).as("EPMD's response on an unselected interface").isEmpty();
+		assertThat(names(2, "10.78.0.1", 4369)).as("EPMD's response to a remote host on an interface that is not configured").isEmpty();
 		assertThat(beginHandshake("10.77.0", port("victim", 4369))).isEqualTo("sok");
-		assertThat(beginHandshake("10.78.0", port("victim", 4369))).as("handshake response on an unselected interface")
+		assertThat(beginHandshake("10.78.0", port("victim", 4369))).as("the node's handshake response on an interface that is not configured")
 			.isEmpty();
-		assertThat(names(1, "10.78.0.1", 4369)).as("EPMD's response to a local client on an unselected interface")
+		assertThat(names(1, "10.78.0.1", 4369)).as("EPMD's response to a local client on an interface that is not configured")
 			.contains("name victim at port ");
 		Awaitility.await("the refused connection is logged")
 			.until(() -> victim.log(),

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class TrustTests {
 
 	@Test
-	void whenClusterIsOpenShouldTrustOnlyThisMachineUnlessConfigured() {
+	void whenClusterIsOpenShouldTrustRemoteNodesOnlyIfTrustOpenClusterIsSet() {
 		try (HostLan lan = new HostLan(2)) {
 			JvmPeer local = lan.start(1, "cookie=");
 			JvmPeer neighbour = lan.start(1, "cookie=");
@@ -42,7 +42,7 @@ class TrustTests {
 	}
 
 	@Test
-	void whenClusterHasASecretShouldTrustOtherMachines() {
+	void whenClusterHasASecretShouldTrustNodesOnOtherMachines() {
 		try (HostLan lan = new HostLan(2)) {
 			JvmPeer first = lan.start(1, "cookie=", "secret=a long random text");
 			JvmPeer second = lan.start(2, "cookie=", "secret=a long random text");
