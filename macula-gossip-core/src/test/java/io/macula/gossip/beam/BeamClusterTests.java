@@ -90,7 +90,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void whenCookieIsWrongShouldExplainItAndReportNoNodeUp() throws Exception {
+	void whenBeamNodeHasADifferentCookieShouldReportACookieErrorInsteadOfLinking() throws Exception {
 		GossipClusterService jvm = jvm("macula", "", "another");
 		start(jvm);
 		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM, settings("macula", ""))) {
@@ -102,7 +102,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void whenEncryptionIsRequiredShouldRefuseABeamNodeAndExplainIt() throws Exception {
+	void whenEncryptionIsRequiredShouldRefuseABeamNodeWithAnExplanation() throws Exception {
 		GossipClusterService jvm = this.cluster.node(JVM,
 				(builder) -> links(builder, "cookie").links((links) -> links.setEncryption(Encryption.REQUIRED)));
 		start(jvm);
@@ -129,7 +129,7 @@ class BeamClusterTests {
 
 	@ParameterizedTest
 	@CsvSource({ "macula, '', true", "macula, hush, false", "libcluster, hush, true" })
-	void whenBeamNodeDialledOnceAndNeverRedialsShouldDialIt(String format, String secret, boolean hidden)
+	void whenBeamNodeDisconnectsAndNeverRedialsShouldReconnectFromTheJvmSide(String format, String secret, boolean hidden)
 			throws Exception {
 		GossipClusterService jvm = jvm(format, secret, "cookie", (links) -> links.setHidden(hidden));
 		start(jvm);
@@ -138,14 +138,14 @@ class BeamClusterTests {
 			beam.writeLine("erlang:disconnect_node('" + JVM + "').");
 			await().until(() -> this.recorder.events.size() == 4);
 			assertThat(Duration.ofNanos(System.nanoTime() - cut))
-				.as("time to reconnect (1.5 intervals of 1500 ms, plus a margin)")
+				.as("time until the JVM node has reconnected to the BEAM node")
 				.isLessThan(Duration.ofSeconds(4));
 			assertThat(this.recorder.events).endsWith("NodeDownEvent " + BEAM + " LINK_CLOSED", "NodeUpEvent " + BEAM);
 		}
 	}
 
 	@Test
-	void whenConnectToIsProvenEachTimeShouldWaitForTheBeamNodeToRedial() throws Exception {
+	void whenEveryDialRequiresAChallengeShouldWaitForTheBeamNodeToReconnect() throws Exception {
 		GossipClusterService jvm = jvm("macula", "hush", "cookie",
 				(links) -> links.setConnectTo(ConnectTo.PROVEN_EACH_TIME));
 		start(jvm);
@@ -174,7 +174,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void whenProcessIsPausedShouldTolerateThreeSecondsAndReportDownWithinFive() throws Exception {
+	void pausedBeamNodeShouldBeReportedDownOnlyIfThePauseExceedsThreeSeconds() throws Exception {
 		GossipClusterService jvm = this.cluster.node(JVM,
 				(builder) -> links(builder, "cookie").interval(Duration.ofMillis(1500)).listener(this.recorder));
 		start(jvm);
@@ -193,14 +193,14 @@ class BeamClusterTests {
 			long stopped = System.nanoTime();
 			await().until(() -> this.recorder.events.size() == 3);
 			assertThat(Duration.ofNanos(System.nanoTime() - stopped))
-				.as("time to detect the paused node (five seconds, plus a margin)")
+				.as("time until the paused node is reported as down (five seconds, plus a margin)")
 				.isLessThan(Duration.ofSeconds(7));
 			assertThat(this.recorder.events).endsWith("NodeDownEvent " + BEAM + " UNRESPONSIVE");
 		}
 	}
 
 	@Test
-	void whenPausedForThreeSecondsUnderFullLoadShouldReportNoNodeDown() throws Exception {
+	void whenPeersArePausedForThreeSecondsUnderFullLoadShouldReportNoNodeDown() throws Exception {
 		GossipClusterService jvm = this.cluster.node(JVM,
 				(builder) -> links(builder, "cookie").interval(Duration.ofMillis(1500)).listener(this.recorder));
 		start(jvm);
@@ -218,13 +218,13 @@ class BeamClusterTests {
 			beam.signal("STOP");
 			ChildProcess.signal("STOP", other.pid());
 			assertNoNodeGoesDownFor(Duration.ofSeconds(3));
-			assertThat(both).as("paused nodes, to which a large send must be refused")
+			assertThat(both).as("send() refuses an 8 MB message to each paused node")
 				.noneMatch((node) -> jvm.getMessenger().send(node, "nobody", new byte[8_000_000]));
 			beam.signal("CONT");
 			ChildProcess.signal("CONT", other.pid());
 			assertNoNodeGoesDownFor(Duration.ofSeconds(3));
 			sending.set(false);
-			assertThat(senders).as("each sender had a message refused during the pause")
+			assertThat(senders).as("send() refused at least one message to each paused node")
 				.allMatch(CompletableFuture::join);
 			assertThat(this.recorder.events).noneMatch((event) -> event.contains("Down"));
 			assertThat(other.seen(JVM)).containsExactly("up " + JVM);

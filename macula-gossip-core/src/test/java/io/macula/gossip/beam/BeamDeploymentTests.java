@@ -53,7 +53,7 @@ class BeamDeploymentTests {
 	}
 
 	@Test
-	void whenBeamNodeHasAShortNameShouldSuggestAdvertisedHostAndLinkOnceItIsSet() throws Exception {
+	void whenBeamNodeHasAShortNameShouldLinkOnlyAfterAdvertisedHostIsSet() throws Exception {
 		List<String> epmd = new ArrayList<>(this.lan.command(2));
 		epmd.add("epmd");
 		try (ChildProcess daemon = new ChildProcess(new ProcessBuilder(epmd))) {
@@ -74,7 +74,7 @@ class BeamDeploymentTests {
 	}
 
 	@Test
-	void whenBeamNodeHasNoEpmdShouldSuggestAFixedPortAndLinkOnceItIsSet() throws Exception {
+	void whenBeamNodeHasNoEpmdShouldLinkOnlyAfterAMatchingLinkPortIsSet() throws Exception {
 		try (BeamPeer beam = BeamPeer.onHost(this.directory, this.lan, 2, "-name", "app@10.77.0.2", "-erl_epmd_port",
 				"6789")) {
 			JvmPeer randomPort = this.lan.start(1, "secret=hush");

@@ -76,8 +76,9 @@ class BeamInteropTests {
 	}
 
 	/**
-	 * Return the configurations in which the BEAM node redials after a lost link. Macula
-	 * does not, if the JVM node is hidden.
+	 * Return the configurations in which the BEAM node redials after a lost link. This
+	 * excludes Macula with a hidden JVM node, because Macula does not redial hidden
+	 * nodes.
 	 */
 	static Stream<Arguments> clustersWhereBeamNodeRedials() {
 		return clusters().filter((cluster) -> cluster.get()[0] != Protocol.MACULA || cluster.get()[2].equals(false));
@@ -85,7 +86,7 @@ class BeamInteropTests {
 
 	@ParameterizedTest(name = "{0}, secret \"{1}\", hidden {2}")
 	@MethodSource("clusters")
-	void bothSidesShouldReportJoinsAndDepartures(Protocol protocol, String secret, boolean hidden) throws Exception {
+	void jvmAndBeamNodesShouldDetectEachOthersJoinsAndDepartures(Protocol protocol, String secret, boolean hidden) throws Exception {
 		GossipClusterService jvm = jvm(protocol, secret, hidden, this.cluster.epmdPort());
 		jvm.start();
 		BeamPeer.Settings settings = settings(protocol, secret);
@@ -111,8 +112,9 @@ class BeamInteropTests {
 	}
 
 	/**
-	 * Each node has its own EPMD, which directs it to a relay in front of the other node.
-	 * The test resets the connections at the relays.
+	 * The nodes connect through TCP relays, so that the test can reset their connections.
+	 * Each node has its own EPMD, which returns the relay's port as the port of the other
+	 * node.
 	 */
 	@Tag("once")
 	@ParameterizedTest(name = "{0}, hidden {1}")
@@ -150,7 +152,7 @@ class BeamInteropTests {
 	@Tag("once")
 	@ParameterizedTest(name = "{0}, hidden {1}")
 	@CsvSource({ "MACULA, true", "MACULA, false", "LIBCLUSTER, true", "LIBCLUSTER, false" })
-	void whenRestartedBeamNodeIsLinkedBeforeItAnnouncesShouldBeUpOnBothSides(Protocol protocol, boolean hidden)
+	void whenRestartedBeamNodeLinksBeforeItsFirstAnnouncementBothNodesShouldReportEachOtherUp(Protocol protocol, boolean hidden)
 			throws Exception {
 		GossipClusterService jvm = jvm(protocol, "hush", hidden, this.cluster.epmdPort());
 		jvm.start();
@@ -171,7 +173,7 @@ class BeamInteropTests {
 	@Tag("once")
 	@ParameterizedTest(name = "{0}, secret \"{1}\", hidden {2}")
 	@MethodSource("clustersWhereBeamNodeRedials")
-	void whenJvmNodeRestartsAfterAKillOrAStopShouldBeUpAgain(Protocol protocol, String secret, boolean hidden)
+	void whenJvmNodeRestartsAfterAKillOrAStopShouldRelinkWithTheBeamNode(Protocol protocol, String secret, boolean hidden)
 			throws Exception {
 		GossipClusterService other = other(protocol);
 		other.start();
@@ -194,7 +196,7 @@ class BeamInteropTests {
 
 	@ParameterizedTest(name = "{0}")
 	@ValueSource(strings = { "", "hush" })
-	void whenHiddenNodeRestartsAndMaculaDoesNotRedialShouldSuggestMakingItVisible(String secret) throws Exception {
+	void whenMaculaDoesNotRedialARestartedHiddenNodeShouldSuggestSettingHiddenToFalse(String secret) throws Exception {
 		GossipClusterService other = other(Protocol.MACULA);
 		other.start();
 		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM.toString(), settings(Protocol.MACULA, secret))) {
@@ -213,8 +215,9 @@ class BeamInteropTests {
 	}
 
 	/**
-	 * Macula's Erlang implementation checks a signature with these calls and catches no
-	 * exception. A datagram that made one of them fail would crash its gossip process.
+	 * The test runs the Erlang calls with which Macula verifies a signature. Macula
+	 * catches no exception there, so a datagram that made a call throw would crash
+	 * Macula's gossip process.
 	 */
 	@Test
 	void whenAnnouncementCarriesAPortShouldNotCrashMaculasSignatureCheck() throws Exception {

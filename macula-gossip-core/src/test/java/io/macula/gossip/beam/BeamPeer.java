@@ -41,8 +41,8 @@ final class BeamPeer extends ChildProcess {
 	}
 
 	/**
-	 * Start a node with the secret {@code hush} on a host of a LAN. The host's names
-	 * resolve only through the {@code inetrc} file of the directory.
+	 * Start a node with the secret {@code hush} on a host of a LAN. The node resolves
+	 * host names with the {@code inetrc} file in the given directory.
 	 */
 	static BeamPeer onHost(Path directory, HostLan lan, int host, String... options) {
 		List<String> command = new ArrayList<>(lan.command(host));

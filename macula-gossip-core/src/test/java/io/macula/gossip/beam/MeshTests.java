@@ -53,7 +53,7 @@ class MeshTests {
 	}
 
 	@Test
-	void whenNodesRestartOneByOneShouldRestoreTheFullMeshAndReportEachEventOnce() throws Exception {
+	void whenNodesRestartOneByOneShouldReportEachDownAndUpEventExactlyOnce() throws Exception {
 		start(0);
 		await(() -> this.jvms.get(0).isReady());
 		for (int i = 1; i < JVM_NODES; i++) {
@@ -83,7 +83,7 @@ class MeshTests {
 			for (int i = 0; i < JVM_NODES; i++) {
 				String name = name(i);
 				if (!name.equals(neverRestarted.name())) {
-					assertThat(neverRestarted.seen(name)).as("events that %s reported", neverRestarted.name())
+					assertThat(neverRestarted.seen(name)).as("up and down events reported by node %s, which was never restarted", neverRestarted.name())
 						.isEqualTo((i < RESTARTS) ? List.of("up " + name, "down LINK_CLOSED " + name, "up " + name)
 								: List.of("up " + name));
 				}
