@@ -62,7 +62,8 @@ class FirewallTests {
 					.anyMatch((line) -> line.contains("has stalled") && line.contains("MTU")));
 		}
 
-		// The MTU error is still reported after the link has closed and reopened
+		// Wait until the link has closed and reopened, then verify that the status still
+		// shows the MTU error
 		Awaitility.await().atMost(Duration.ofSeconds(40)).until(() -> b.seen("a@10.77.0.1").size() >= 3);
 		assertThat(a.status()).anyMatch((line) -> line.startsWith("member b@") && line.contains("MTU"));
 

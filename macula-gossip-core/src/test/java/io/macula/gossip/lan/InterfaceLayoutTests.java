@@ -48,7 +48,7 @@ class InterfaceLayoutTests {
 	}
 
 	@Test
-	void whenThePeersResolveOnlyLaterShouldMoveToTheOverlay() throws IOException {
+	void whenPeerNamesResolveOnlyAfterStartUpShouldSwitchToTheOverlayNetwork() throws IOException {
 		Path hosts = swarm("");
 		JvmPeer a = this.lan.start(1, hosts, "secret=hush", "peers=tasks.app");
 		JvmPeer b = this.lan.start(2, hosts, "secret=hush", "peers=tasks.app");
@@ -60,7 +60,7 @@ class InterfaceLayoutTests {
 	}
 
 	@Test
-	void whenAFullTunnelVpnHasTheRoutesShouldStayOnTheLan() {
+	void whenAVpnRoutesAllTrafficShouldStillUseTheLanInterface() {
 		shell(1, "ip link add tap0 type veth peer name server && ip link set server up && ip link set tap0 up && ip address add 10.8.0.2/24 dev tap0"
 				+ " && ip route add 0.0.0.0/1 via 10.8.0.1 && ip route add 128.0.0.0/1 via 10.8.0.1");
 		JvmPeer a = this.lan.start(1, "secret=hush");
@@ -70,7 +70,7 @@ class InterfaceLayoutTests {
 	}
 
 	@Test
-	void whenAnInterfaceHasFloatingAddressesShouldUseItsPrimaryOne() {
+	void whenAnInterfaceHasSeveralAddressesShouldUseItsPrimaryAddress() {
 		shell(2, "ip address add 10.77.0.200/24 dev eth0 && ip address add 10.1.0.1/32 dev eth0");
 		JvmPeer a = this.lan.start(1, "secret=hush");
 		JvmPeer b = this.lan.start(2, "secret=hush");
@@ -84,8 +84,9 @@ class InterfaceLayoutTests {
 	}
 
 	/**
-	 * Make {@code eth0} an overlay without multicast, with the default route on a
-	 * host-local bridge.
+	 * Simulate a Docker Swarm network and return its hosts file. {@code eth0} becomes an
+	 * overlay network without multicast. The default route uses {@code eth1}, which does
+	 * not reach other hosts.
 	 */
 	private Path swarm(String hosts) throws IOException {
 		this.lan.run("no-multicast", "all");

@@ -31,15 +31,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 class NamespaceAddressTests {
 
 	/**
-	 * One fifth of the default interval, which shortens the tests. They do not measure
-	 * detection times.
+	 * An announcement interval of one fifth of the default. It speeds up these tests,
+	 * which do not measure failure detection times.
 	 */
 	private static final String INTERVAL = "interval=300";
 
 	private static final Duration LONGER_THAN_DETECTION_TIME = Duration.ofMillis(1500);
 
 	@Test
-	void whenGroupIsIpv6ShouldFormAClusterInEachScope() {
+	void whenMulticastGroupIsIpv6ShouldFormAClusterWithSiteLocalOrLinkLocalScope() {
 		List<Settings> clusters = List.of(Settings.of("site", "addr=ff15::6d61:6375", "port=15901"),
 				Settings.of("link", "addr=ff02::6d61:6375", "port=15902"),
 				Settings.of("scoped", "addr=ff02::6d61:6375%eth0", "port=15903"),
@@ -50,7 +50,7 @@ class NamespaceAddressTests {
 			for (JvmPeer host : hosts) {
 				await().until(() -> host.count("heartbeat", AnnouncementResult.OWN) >= 3);
 				assertThat(host.count("heartbeat", AnnouncementResult.OWN))
-					.as("own announcements received (each may loop back only once)")
+					.as("the node receives each of its own announcements at most once")
 					.isLessThanOrEqualTo(host.count("heartbeat", AnnouncementResult.SENT));
 			}
 		}
@@ -123,11 +123,11 @@ class NamespaceAddressTests {
 	}
 
 	/**
-	 * Simulates repeated packet loss that stalls a link and also drops three
-	 * announcements in a row.
+	 * Blocks TCP and multicast, so that only unicast UDP gets through. This simulates
+	 * packet loss that stalls a link and also drops three announcements in a row.
 	 */
 	@Test
-	void whenNodeAnswersOnlyUnicastShouldNotReportItDown() {
+	void whenPeerIsReachableOnlyByUnicastUdpShouldNotReportItDown() {
 		List<Settings> clusters = List.of(Settings.of("open", "port=15901"),
 				Settings.of("keyed", "port=15902", "secret=s3cret"));
 		try (HostLan lan = new HostLan(2)) {
@@ -143,7 +143,7 @@ class NamespaceAddressTests {
 	}
 
 	@Test
-	void whenFirewallDropsMulticastShouldReportItAndStayLinked() {
+	void whenFirewallDropsMulticastShouldReportAProblemWithoutClosingLinks() {
 		Settings links = Settings.of("links", "port=15901");
 		try (HostLan lan = new HostLan(2)) {
 			List<JvmPeer> hosts = startAll(lan, 2, List.of(links));
@@ -164,7 +164,7 @@ class NamespaceAddressTests {
 	}
 
 	@Test
-	void whenHostOnTwoLansLosesOneShouldStayConnectedOnTheOther() {
+	void whenHostLosesOneOfItsTwoLansShouldStayConnectedOnTheRemainingLan() {
 		Settings wide = Settings.of("wide", "port=15901", "secret=secret", "interfaces=10.77.0.0/24,10.78.0.0/24");
 		try (HostLan lan = new HostLan(3)) {
 			lan.run("plug", 1, 2);
@@ -186,8 +186,8 @@ class NamespaceAddressTests {
 			lan.run("unplug", 1, 2);
 			String far = cluster.names(hosts).get(2);
 			cluster.assertSeen(lost, HostCluster.UNRESPONSIVE_WITHIN, List.of(both), List.of(far), "down UNRESPONSIVE");
-			// Check before the interface returns, because a later probe would report
-			// LINK_CLOSED instead
+			// Wait for this event before restoring the interface. A liveness probe sent
+			// after that would report LINK_CLOSED instead of UNRESPONSIVE.
 			cluster.assertSeen(lost, HostCluster.UNRESPONSIVE_WITHIN, hosts.subList(2, 3), cluster.names(List.of(both)),
 					"down UNRESPONSIVE");
 			assertThat(both.status("wide")).anyMatch((line) -> line.startsWith("problem No active interface"));
@@ -202,10 +202,11 @@ class NamespaceAddressTests {
 
 	/**
 	 * On Linux, a socket receives an IPv6 group's datagrams from every interface on which
-	 * any socket has joined that group.
+	 * any socket has joined that group. A node must therefore ignore datagrams from
+	 * interfaces that it is not configured to use.
 	 */
 	@Test
-	void whenThereAreTwoIpv6LansShouldDiscoverOnlyNodesOnAttachedOnesAndEachOnce() {
+	void whenHostIsOnTwoIpv6LansShouldDiscoverNodesOnlyOnConfiguredInterfaces() {
 		String[] group = { "addr=ff15::6d61:6375", "port=15901", "mode=HEARTBEAT" };
 		Settings near = Settings.of("near", group).with("interfaces=eth0");
 		Settings far = Settings.of("far", group).with("interfaces=eth1");
@@ -227,7 +228,7 @@ class NamespaceAddressTests {
 			await().until(() -> middle.count("both", AnnouncementResult.OWN) >= 8);
 			assertThat(middle.seen("near", farHost.name("far"))).isEmpty();
 			assertThat(middle.count("both", AnnouncementResult.OWN))
-				.as("own announcements received (each may loop back only once)")
+				.as("the node receives each of its own announcements at most once")
 				.isLessThanOrEqualTo(middle.count("both", AnnouncementResult.SENT));
 		}
 	}

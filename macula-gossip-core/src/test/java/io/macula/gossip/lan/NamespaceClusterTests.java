@@ -47,7 +47,7 @@ class NamespaceClusterTests extends NamespaceFixture {
 	}
 
 	@Test
-	void twoSecondPartitionShouldCauseNoDownEvent() {
+	void whenPartitionLastsOnlyTwoSecondsShouldReportNoNodeDown() {
 		this.lan.run("partition", "1 2", "3 4 5");
 		ClusterView.assertNothingSeenFor(Duration.ofMillis(2000), this.links, this.heartbeat);
 		this.lan.run("heal");
@@ -55,7 +55,7 @@ class NamespaceClusterTests extends NamespaceFixture {
 	}
 
 	@Test
-	void whenLossIsOneWayShouldReportBothDownWithLinksAndOnlyTheSilentOneWithHeartbeats() {
+	void whenTrafficIsBlockedOneWayShouldReportTheReceiverDownOnlyInDistributionMode() {
 		awaitNormalDetectionTimes();
 		List<JvmPeer> blockedSender = this.hosts.subList(0, 1);
 		List<JvmPeer> blockedReceiver = this.hosts.subList(1, 2);
@@ -93,14 +93,15 @@ class NamespaceClusterTests extends NamespaceFixture {
 		ClusterView.assertNothingSeenFor(Duration.ofSeconds(30), this.links);
 		long healed = HostCluster.now();
 		this.lan.run("heal");
-		// In heartbeat mode, three lost announcements in a row cause a down event
+		// In heartbeat mode, three lost announcements in a row mark a node as down, so
+		// wait for such nodes to come back up
 		Awaitility.await().until(() -> HostCluster.now() > healed + HostCluster.UP_WITHIN.toMillis());
 		assertThat(this.heartbeat.isFullMesh()).isTrue();
 		for (ClusterView.Observation seen : this.heartbeat.observations(this.hosts, this.heartbeat.names(this.hosts))) {
 			for (int i = 0; i < seen.events().size(); i++) {
 				assertThat(seen.events().get(i).what()).as("events alternate between down and up in %s", seen)
 					.isEqualTo((i % 2 == 0) ? "down SILENT" : "up");
-				assertThat(seen.events().get(i).at()).as("time of each event in %s", seen)
+				assertThat(seen.events().get(i).at()).as("each event occurs before the deadline for recovering from the packet loss: %s", seen)
 					.isLessThan(healed + HostCluster.UP_WITHIN.toMillis());
 			}
 		}

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
  * Base class for tests that share their hosts, because a JVM takes seconds to start. Each
- * test begins and ends with a complete cluster.
+ * test begins and ends with all nodes connected to each other.
  */
 @Requires(Lan.Possible.class)
 abstract class NamespaceFixture {

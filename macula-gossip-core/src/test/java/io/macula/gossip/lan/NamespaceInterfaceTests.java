@@ -24,8 +24,8 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 
 	/**
 	 * Maximum time to link after failed attempts. A node backs off for one interval after
-	 * the first failure and for two after the second, and then waits for the next
-	 * announcement.
+	 * the first failure and for two intervals after the second failure, and then waits
+	 * for the next announcement.
 	 */
 	private static final Duration LINKED_AFTER_FAILURES_WITHIN = HostCluster.UP_WITHIN
 		.plus(Duration.ofMillis(1500).multipliedBy(2));
@@ -35,7 +35,7 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	}
 
 	@Test
-	void whenAddressChangesShouldReportTheNewNameUpAndTheOldNameDownOnce() {
+	void whenHostAddressChangesShouldReplaceTheOldNodeNameWithTheNewName() {
 		JvmPeer moving = this.hosts.get(2);
 		List<JvmPeer> others = List.of(this.hosts.get(0), this.hosts.get(1), this.hosts.get(3));
 		List<String> before = this.links.names(List.of(moving));
@@ -46,14 +46,17 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 
 		this.links.assertSeen(moved, HostCluster.UP_WITHIN, others, after, "up");
 		this.heartbeat.assertSeen(moved, HostCluster.UP_WITHIN, others, moved(heartbeatNames), "up");
-		// The process may report its new name to the test only after it has announced it
+		// Wait for the process to print its new name, which can happen after the other
+		// nodes have received that name
 		Awaitility.await().untilAsserted(() -> {
 			assertThat(this.links.names(List.of(moving))).isEqualTo(after);
 			assertThat(this.heartbeat.names(List.of(moving))).isEqualTo(moved(heartbeatNames));
 		});
-		// The node has lost its old address, so it cannot close its links cleanly
+		// The node cannot close its links from the lost address, so its peers report the
+		// old name as UNRESPONSIVE
 		this.links.assertSeen(moved, HostCluster.UNRESPONSIVE_WITHIN, others, before, "down UNRESPONSIVE");
-		// The node cannot send a leave message from its old address either
+		// The node cannot send a leave message from the lost address, so heartbeat peers
+		// report the old name as SILENT
 		this.heartbeat.assertSeen(moved, HostCluster.SILENT_WITHIN, others, heartbeatNames, "down SILENT");
 		this.links.assertSeen(moved, HostCluster.UP_WITHIN, List.of(moving), this.links.names(others), "down STOPPED",
 				"up");
@@ -67,7 +70,7 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	}
 
 	@Test
-	void whenAddressIsAddedShouldKeepMembership() {
+	void whenHostGainsASecondAddressShouldNotChangeMembership() {
 		try (JvmPeer one = this.lan.start(1, "cluster=named", "name=one@10.77.0.1", "port=15894");
 				JvmPeer two = this.lan.start(2, "cluster=named", "name=two@10.77.0.2", "port=15894")) {
 			ClusterView named = new ClusterView("named", List.of(one, two));
@@ -82,8 +85,8 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 
 	@Test
 	void whenInterfaceIsBrieflyDownOrRecreatedShouldCauseNoDownEvent() {
-		// Recreate the interface first: this is slow on a busy machine and would prolong
-		// the other host's outage
+		// Recreate the interface of host 4 before taking host 3 offline. Recreating is
+		// slow on a busy machine and would prolong the outage of host 3.
 		this.lan.run("replug", 4);
 		this.lan.run("link-down", 3);
 		ClusterView.assertNothingSeenFor(Duration.ofSeconds(2), this.links, this.heartbeat);
@@ -93,7 +96,7 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	}
 
 	@Test
-	void whenInterfacesDisappearNodesShouldBeDownUntilTheyReturn() {
+	void whenHostsLoseTheirInterfacesShouldReportTheirNodesDownUntilTheInterfacesReturn() {
 		List<JvmPeer> staying = this.hosts.subList(0, 2);
 		List<JvmPeer> going = this.hosts.subList(2, 4);
 		long gone = HostCluster.now();
@@ -129,7 +132,7 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	}
 
 	@Test
-	void whenStartedWithoutANetworkShouldJoinOnceItAppears() throws Exception {
+	void whenNodeStartsWithoutANetworkShouldJoinOnceTheNetworkIsAvailable() throws Exception {
 		this.lan.run("unplug", 5);
 		this.lan.run("unplug", 6);
 		this.lan.run("link-down", 6, "lo");
@@ -164,7 +167,7 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	}
 
 	@Test
-	void whenStartedWithoutARouteShouldBeDiscoveredAndLinkOnceItHasOne() throws Exception {
+	void whenNodeStartsWithoutARouteToItsPeersShouldLinkOnceTheRouteIsAdded() throws Exception {
 		this.lan.run("exec", 5, "ip", "route", "flush", "dev", "eth0");
 		try (JvmPeer late = HostCluster.startOnHost(this.lan, 5)) {
 			ClusterView linked = new ClusterView("links", List.of(this.hosts.get(0), this.hosts.get(1), late));

@@ -28,7 +28,7 @@ class NamespaceNameTests extends NamespaceFixture {
 	}
 
 	@Test
-	void whenNameIsInUseOnAnotherHostShouldRefuseTheSecondNodeAndWarnBoth() throws Exception {
+	void whenTwoHostsUseTheSameNodeNameShouldRefuseTheNodeThatStartedLater() throws Exception {
 		JvmPeer owner = this.hosts.get(0);
 		JvmPeer witness = this.hosts.get(1);
 		try (JvmPeer duplicate = this.lan.start(3, "cluster=links", "name=" + owner.name("links"), "--",
@@ -41,15 +41,16 @@ class NamespaceNameTests extends NamespaceFixture {
 			assertThat(duplicate.count("links", AnnouncementResult.CONFLICT)).isPositive();
 			assertThat(duplicate.count("heartbeat", AnnouncementResult.CONFLICT)).isPositive();
 			assertThat(duplicate.up("links")).isEmpty();
-			// Anyone can send a conflicting announcement, so it must not affect health
+			// Any host can send an announcement with a duplicate name, so the conflict
+			// must not change a node's health status
 			assertThat(owner.status("links")).contains("health UP");
 			assertThat(owner.status("heartbeat")).contains("health UP");
 			assertThat(witness.status("links")).contains("health UP");
 			assertThat(duplicate.status("links"))
 				.anyMatch((line) -> line.matches("member .* DISCOVERED .*not_allowed.*another live node.*"));
 			duplicate.stop();
-			// The duplicate's leave message is ignored, because it does not come from the
-			// owner's address
+			// The second node's leave message must not mark the first node as down,
+			// because it comes from a different address
 			ClusterView.assertNothingSeenFor(Duration.ofSeconds(2), this.links, this.heartbeat);
 		}
 		assertThat(List.of(owner, witness)).allMatch(JvmPeer::isAlive);

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for hosts without multicast that know one seed.
+ * Tests for nodes that cannot use multicast and have only one configured peer, the seed.
+ * They learn the addresses of the other nodes from the seed.
  */
 @Tag("slow")
 @Tag("once")
@@ -33,7 +34,7 @@ class OneSeedTests {
 	}
 
 	@Test
-	void whenTheSeedHasStoppedShouldRecoverFromAPartitionAndForgetStoppedPeers() throws Exception {
+	void whenTheOnlyConfiguredPeerHasStoppedShouldStillRecoverFromAPartition() throws Exception {
 		this.lan.run("no-multicast", "all");
 		for (int host = 1; host <= 3; host++) {
 			this.lan.run("firewall", host, "45892", "9100");
@@ -60,7 +61,7 @@ class OneSeedTests {
 	}
 
 	@Test
-	void whenContainersHavePublishedPortsShouldLearnTheAdvertisedOnes() {
+	void whenContainersShareOneConfiguredPeerShouldLinkThroughTheirAdvertisedPorts() {
 		this.lan.run("container", 2, 5, "udp:32000:45892", "tcp:32001:9100");
 		this.lan.run("container", 3, 6, "udp:33000:45892", "tcp:33001:9100");
 		vm(1);
@@ -72,7 +73,7 @@ class OneSeedTests {
 	}
 
 	@Test
-	void whenMulticastWorksAnUnchangedClusterShouldSendNoUnicast() {
+	void whenMulticastWorksAndMembershipIsStableShouldSendNoUnicastPackets() {
 		List<JvmPeer> nodes = IntStream.rangeClosed(1, 3)
 			.mapToObj((host) -> this.lan.start(host, "name=n" + host + "@10.77.0." + host, "secret=hush"))
 			.toList();
@@ -81,8 +82,8 @@ class OneSeedTests {
 		this.lan.run("exec", 1, "nft",
 				"add table ip count; add chain ip count out { type filter hook output priority 0; }; add counter ip count unicast; "
 						+ "add rule ip count out ip daddr 10.77.0.0/24 counter name unicast");
-		// Expect three intervals without a unicast packet. A link sends a keep-alive tick
-		// only every ten intervals.
+		// Wait for three consecutive intervals without a unicast packet. Such a gap is
+		// possible because a link sends a keep-alive only every ten intervals.
 		Awaitility.await()
 			.during(Duration.ofMillis(4500))
 			.atMost(Duration.ofSeconds(60))

@@ -29,10 +29,11 @@ class TranslatedAddressTests {
 	}
 
 	@Test
-	void whenEveryPortIsPublishedUnderAnotherNumberNodesShouldLink() {
+	void whenContainerPortsAreMappedToDifferentHostPortsNodesShouldLink() {
 		this.lan.run("container", 1, 4, "udp:31000:45892", "tcp:31001:9100");
 		this.lan.run("container", 2, 5, "udp:32000:45892", "tcp:32001:9100");
-		// Both nodes use the same peer list, so each node also lists itself
+		// Both nodes use the same peer list, so each node also sends announcements to
+		// itself, which must not count as a name conflict
 		String peers = "peers=10.77.0.1:31000,10.77.0.2:32000";
 		JvmPeer a = container(4, 1, 31000, peers);
 		JvmPeer b = container(5, 2, 32000, peers);
@@ -43,7 +44,7 @@ class TranslatedAddressTests {
 	}
 
 	@Test
-	void whenTheLinkPortIsNotAdvertisedTheErrorShouldNameTheSetting() {
+	void whenMappedLinkPortIsNotAdvertisedTheErrorShouldSuggestTheAdvertisedPortSetting() {
 		this.lan.run("container", 1, 4, "udp:45892:45892", "tcp:31001:9100");
 		this.lan.run("container", 2, 5, "udp:45892:45892", "tcp:31001:9100");
 		JvmPeer a = this.lan.start(4, "name=a@10.77.0.1", "secret=hush", "link-port=9100", "peers=10.77.0.2");
@@ -53,7 +54,7 @@ class TranslatedAddressTests {
 	}
 
 	@Test
-	void whenTheHostIsNotAdvertisedTheErrorShouldNameTheSetting() {
+	void whenContainerHostIsNotAdvertisedTheErrorShouldSuggestTheAdvertisedHostSetting() {
 		this.lan.run("container", 1, 4, "udp:45892:45892", "tcp:9100:9100");
 		this.lan.run("container", 2, 5, "udp:45892:45892", "tcp:9100:9100");
 		JvmPeer a = this.lan.start(4, "secret=hush", "link-port=9100", "peers=10.77.0.2");
@@ -62,8 +63,9 @@ class TranslatedAddressTests {
 	}
 
 	@Test
-	void whenLinksComeThroughASidecarTheAddressShouldBeTheSourceOfTheAnnouncements() {
-		// Only b can dial, and a sees its connection come from 127.0.0.6
+	void whenPeerConnectsThroughASidecarProxyShouldTakeItsAddressFromItsAnnouncements() {
+		// Simulate a sidecar proxy. The firewall forces node b to open the link, and NAT
+		// makes node a see that connection as coming from 127.0.0.6.
 		this.lan.run("firewall", 2, "45892", "1");
 		this.lan.run("exec", 1, "nft",
 				"add table ip nat; add chain ip nat sidecar { type nat hook input priority 100; }; "
