@@ -32,8 +32,9 @@ import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 
 /**
- * Tests for {@link GossipLoop}. A node must still announce itself while its ticks are
- * delayed. The test acts as the clock and the scheduler. The interval is 1500 ms.
+ * Tests for {@link GossipLoop}. A node must still announce itself while the loop's
+ * periodic task (its tick) is delayed. The test acts as the clock and the scheduler. The
+ * interval is 1500 ms.
  */
 class BusyLoopTests {
 
@@ -69,7 +70,7 @@ class BusyLoopTests {
 	}
 
 	@Test
-	void whenNodeUpCallbacksAreSlowShouldAnnounceBetweenThem() {
+	void whenNodeUpCallbacksAreSlowShouldSendAnnouncementsBetweenTheCallbacks() {
 		start();
 		willAnswer((invocation) -> this.millis += 1000).given(this.owner).up(any());
 		receiveAnnouncements(6);
@@ -77,7 +78,7 @@ class BusyLoopTests {
 	}
 
 	@Test
-	void whenAnnouncementIsOverdueShouldSendItFromTheReceiverAndNotAgainOnTheLateTick() {
+	void whenSchedulerIsLateShouldSendTheOverdueAnnouncementOnceFromTheReceiverThread() {
 		start();
 		pollReceiverAt(1650);
 		pollReceiverAt(1651);
@@ -89,7 +90,7 @@ class BusyLoopTests {
 	}
 
 	@Test
-	void whenNotStartedShouldNotAnnounce() {
+	void whenLoopIsNotStartedShouldSendNoAnnouncement() {
 		pollReceiverAt(5000);
 		assertThat(this.announcedAt).isEmpty();
 	}
@@ -105,7 +106,7 @@ class BusyLoopTests {
 	}
 
 	@Test
-	void whenAnnouncementFailsShouldLogItAndKeepTicking() {
+	void whenAnnouncementFailsShouldLogTheErrorWithoutStoppingTheLoop() {
 		RuntimeException failure = new IllegalStateException("not today");
 		willThrow(failure).given(this.owner).announce();
 		start();

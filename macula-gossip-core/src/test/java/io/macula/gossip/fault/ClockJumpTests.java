@@ -84,8 +84,8 @@ class ClockJumpTests {
 		assertThat(this.seenByOther.events).containsExactly("NodeDiscoveredEvent a@127.0.0.1",
 				"NodeUpEvent a@127.0.0.1");
 		other.stop();
-		// The leave message's timestamp is a day off this node's clock, so the node
-		// ignores it
+		// The leave message's timestamp differs from this node's clock by a day. The node
+		// ignores the message, so the down reason is not LEFT.
 		String reason = (mode == ConnectionMode.HEARTBEAT) ? "SILENT" : "LINK_CLOSED";
 		await().until(() -> this.seen.events.contains("NodeDownEvent b@127.0.0.1 " + reason));
 	}

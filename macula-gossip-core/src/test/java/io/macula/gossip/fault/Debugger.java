@@ -23,8 +23,8 @@ import com.sun.jdi.request.EventRequest;
 import io.macula.gossip.fixture.PeerProgram;
 
 /**
- * Makes the threads of a {@link PeerProgram} throw an error at places that have no test
- * seam.
+ * Makes the threads of a {@link PeerProgram} throw an error, by attaching to its JVM as a
+ * debugger. This reaches code that has no hook for injecting faults.
  */
 final class Debugger implements AutoCloseable {
 
@@ -78,7 +78,7 @@ final class Debugger implements AutoCloseable {
 	 * @param type the class name
 	 * @param method the method name; the overload with the fewest parameters is used
 	 * @param thread the prefix of the thread name
-	 * @param provoke causes a thread to reach the method eventually; called once
+	 * @param provoke an action that makes a thread reach the method; it is run once
 	 */
 	void throwAt(String type, String method, String thread, Runnable provoke) throws Exception {
 		BreakpointRequest request = breakAt(type, method);

@@ -45,7 +45,7 @@ class ExhaustionTests {
 	}
 
 	@Test
-	void whenDescriptorsOrHeapRunLowShouldReportNoNodeDown() throws Exception {
+	void whenFileDescriptorsOrHeapRunLowShouldReportNoNodeDown() throws Exception {
 		JvmPeer observer = this.hosts.startOnLoopback("observer");
 		await().until(observer::isReady);
 		JvmPeer descriptors = this.hosts.startOnLoopback("descriptors",
@@ -59,12 +59,13 @@ class ExhaustionTests {
 		descriptors.command("descriptors 3000");
 		heap.command("heap 3000");
 		JvmPeer newcomer = this.hosts.startOnLoopback("newcomer");
-		// The node notices the lack of descriptors only when it accepts a connection
+		// Keep connecting to the node, because it notices the lack of file descriptors
+		// only when it tries to accept a connection
 		await().until(() -> {
 			connect(exhaustedLinkPort);
 			return !descriptors.reports("returned").isEmpty();
 		});
-		assertThat(descriptors.status("links")).as("status of %s", descriptors)
+		assertThat(descriptors.status("links")).as("health and membership status of node %s", descriptors)
 			.contains("health DOWN")
 			.anyMatch((line) -> line.startsWith("problem Thread 'gossip-accept-")
 					&& line.endsWith(": Too many open files."));
@@ -89,7 +90,7 @@ class ExhaustionTests {
 	 */
 	@Test
 	@Tag("once")
-	void whenNodesJoinWhileHeapIsExhaustedShouldLinkWithThemAfterwards() {
+	void whenNodesJoinWhileHeapIsExhaustedShouldLinkWithThemOnceMemoryIsFree() {
 		List<Integer> ports = IntStream.range(0, 8).mapToObj((i) -> Loopback.freePort()).toList();
 		JvmPeer starved = startInAll("starved", ports);
 		await().until(starved::isReady);
@@ -102,7 +103,7 @@ class ExhaustionTests {
 			ports.forEach(this::awaitLinked);
 		}
 		catch (ConditionTimeoutException ex) {
-			assumeThat(starved.log()).as("no class failed to initialize, which the JVM would never retry")
+			assumeThat(starved.log()).as("the test assumes that the full heap caused no NoClassDefFoundError, because the JVM cannot recover from that error")
 				.noneMatch((line) -> line.contains("NoClassDefFoundError"));
 			throw ex;
 		}
@@ -113,7 +114,7 @@ class ExhaustionTests {
 
 	private void awaitLinked(int port) {
 		for (JvmPeer peer : this.hosts.peers()) {
-			await().untilAsserted(() -> assertThat(peer.status("of-" + port)).as("status of %s", peer)
+			await().untilAsserted(() -> assertThat(peer.status("of-" + port)).as("health and membership status of node %s", peer)
 				.contains("health UP")
 				.filteredOn((line) -> line.matches("member .* CONNECTED"))
 				.hasSize(2));
@@ -133,8 +134,8 @@ class ExhaustionTests {
 	private void assertHealthy() {
 		for (JvmPeer peer : this.hosts.peers()) {
 			await().untilAsserted(() -> {
-				assertThat(peer.status("links")).as("status of %s", peer).contains("health UP");
-				assertThat(peer.status("heartbeat")).as("status of %s", peer).contains("health UP");
+				assertThat(peer.status("links")).as("health and membership status of node %s", peer).contains("health UP");
+				assertThat(peer.status("heartbeat")).as("health and membership status of node %s", peer).contains("health UP");
 			});
 		}
 	}

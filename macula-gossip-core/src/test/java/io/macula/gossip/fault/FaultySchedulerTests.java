@@ -62,7 +62,7 @@ class FaultySchedulerTests {
 	}
 
 	@Test
-	void whenTheSchedulerThrowsShouldStayResponsiveAndRecover() {
+	void whenTheSchedulerThrowsShouldKeepTheNodeRunning() {
 		this.fault = (task, time) -> {
 			throw new IllegalStateException("not today");
 		};
@@ -97,7 +97,7 @@ class FaultySchedulerTests {
 	}
 
 	@Test
-	void whenTheSchedulerLosesATaskAndNoPeerAnnouncesShouldStillRescheduleIt() {
+	void whenTheSchedulerLosesATaskOfANodeWithoutPeersShouldStillRescheduleTheTask() {
 		this.fault = (task, time) -> (this.scheduled.incrementAndGet() == 1) ? scheduleNormally(() -> {
 		}, time) : scheduleNormally(task, time);
 		GossipClusterService node = node();
@@ -108,7 +108,7 @@ class FaultySchedulerTests {
 	}
 
 	@Test
-	void whenTheSchedulerIsASecondLateShouldKeepRunning() {
+	void whenTheSchedulerRunsTasksOneSecondLateShouldKeepTheNodeRunning() {
 		this.fault = (task, time) -> scheduleNormally(task, time.plusSeconds(1));
 		GossipClusterService node = node();
 		GossipClusterService other = other();
@@ -122,7 +122,7 @@ class FaultySchedulerTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void whenTheOnlySchedulerThreadIsBlockedShouldReportHealthDownButNoNodeDown(ConnectionMode mode) throws Exception {
+	void whenTheOnlySchedulerThreadIsBlockedShouldReportHealthDownWithoutLosingPeers(ConnectionMode mode) throws Exception {
 		TestCluster.Recorder seen = new TestCluster.Recorder();
 		TestCluster.Recorder seenByOther = new TestCluster.Recorder();
 		GossipClusterService node = this.cluster.node("a@127.0.0.1", this.scheduler,
@@ -186,9 +186,9 @@ class FaultySchedulerTests {
 	}
 
 	/**
-	 * Wait for three more ticks, counting each tick when it schedules the next one.
-	 * Announcements would not show that ticks run, because a node also sends them without
-	 * ticks.
+	 * Wait until the gossip loop's periodic task (its tick) has run three more times. A
+	 * tick is counted when it schedules the next tick. Counting announcements would not
+	 * work, because a node also sends them while its ticks are not running.
 	 */
 	private void awaitTicks() {
 		int before = this.scheduledByTicks.get();

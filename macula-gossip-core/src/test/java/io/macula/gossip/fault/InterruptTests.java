@@ -24,8 +24,9 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that interrupts close no socket and end no thread. Callers arrive interrupted,
- * and listeners, handlers and scheduled tasks leave their threads interrupted.
+ * Tests that interrupts close no socket and end no thread. The test calls the API with
+ * the interrupt flag set. Listeners, handlers and scheduled tasks also set the flag on
+ * their own threads.
  */
 @Timeout(60)
 class InterruptTests {
@@ -84,7 +85,8 @@ class InterruptTests {
 				&& other.getConnected().equals(Set.of(node.getNodeName())));
 		runInterrupted(node::stop);
 		await().until(() -> other.getConnected().isEmpty());
-		// On an interrupted thread, stop() does not wait for the last event's delivery
+		// Poll for the last event, because stop() on an interrupted thread returns
+		// without waiting for its delivery
 		await().untilAsserted(
 				() -> assertThat(this.recorder.events.stream().filter((event) -> !event.startsWith("NodeMetadata")))
 					.containsExactly("NodeDiscoveredEvent b@127.0.0.1", "NodeUpEvent b@127.0.0.1",

@@ -20,8 +20,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for processes that the operating system pauses and resumes, at the default
- * interval. Each runs one node with links and one in heartbeat mode. The nodes of one LAN
- * are idle, and those of the other send 500 kB a second on each link.
+ * interval. Each process runs one node with links and one in heartbeat mode. The test
+ * uses two groups of processes: the first is idle, and the second sends 500 kB a second
+ * on each link.
  */
 @Tag("alone")
 @Tag("once")
@@ -39,7 +40,7 @@ class PauseTests {
 	}
 
 	@Test
-	void whenProcessIsPausedShouldTolerateThreeSecondsAndReportDownThenUpForTenSeconds() {
+	void processShouldBeReportedDownDuringATenSecondPauseButNotAThreeSecondPause() {
 		this.lans.add(new Lan(0));
 		this.lans.add(new Lan(MESSAGES_PER_BATCH));
 		this.lans.forEach(Lan::awaitFullMesh);
@@ -126,8 +127,9 @@ class PauseTests {
 					"down SILENT", "up");
 			assertDownInTime(this.links, begun, HostCluster.UNRESPONSIVE_WITHIN);
 			assertDownInTime(this.heartbeat, begun, HostCluster.SILENT_WITHIN);
-			// The resumed node finds its link closed. It does not report peers as down
-			// for the silence during its own pause.
+			// After resuming, the linked node finds that the observer has closed the
+			// link. The heartbeat node must not report the observer as down, because its
+			// own pause caused the gap in announcements.
 			this.links.assertSeen(resumed, HostCluster.UP_WITHIN, subjects, this.links.names(observers),
 					"down LINK_CLOSED", "up");
 			this.heartbeat.assertNothingSeen(subjects, this.heartbeat.names(observers));

@@ -67,7 +67,7 @@ class ReceiveOutageTests {
 	 * was sent later.
 	 */
 	@Test
-	void whenPeerThatAnnouncesByMulticastAndUnicastLeavesShouldReportItDownOnceAndNotUpAgain() throws Exception {
+	void whenOlderAnnouncementIsReadAfterTheLeaveMessageShouldNotReportThePeerUpAgain() throws Exception {
 		GossipClusterService node = node(Duration.ofSeconds(1));
 		GossipClusterService other = this.cluster.node("b@127.0.0.1",
 				(builder) -> builder.peers(List.of("127.0.0.1:" + this.cluster.port())));
@@ -80,8 +80,8 @@ class ReceiveOutageTests {
 					handler.received(datagram, source, arrival, origin);
 				}));
 		other.start();
-		// When nodes share a host and a port, the last one to start receives the unicast
-		// datagrams
+		// Start the node under test last. When nodes share a host and a port, only the
+		// last node to start receives unicast datagrams.
 		node.start();
 		awaitUp(node, other);
 		Awaitility.await().until(() -> arrivals.containsAll(Set.of(Arrival.GROUP, Arrival.UNICAST)));
@@ -95,7 +95,7 @@ class ReceiveOutageTests {
 	}
 
 	@Test
-	void whenReceivingKeepsFailingShouldReportHealthDownWithTheCauseUntilItRecovers() {
+	void whenReceivingDatagramsKeepsFailingShouldReportHealthDownUntilReceivingWorksAgain() {
 		GossipClusterService node = node(TestCluster.INTERVAL);
 		ClusterHealth health = new ClusterHealth(node, 0);
 		AtomicInteger failures = new AtomicInteger();

@@ -47,8 +47,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests that two nodes of an open cluster relink within two seconds of a connection
- * reset, even if other dials hang or announcements are lost. Each node has its own EPMD,
- * which gives it the port that leads to the other node.
+ * reset, even if other dials hang or announcements are lost. The nodes connect through
+ * TCP relays, where the test resets their connections. Each node has its own EPMD, which
+ * returns the port of the relay to the other node.
  */
 @Tag("alone")
 @Timeout(120)
@@ -147,11 +148,11 @@ class RelinkTests {
 	}
 
 	/**
-	 * The tarpit accepts connections and never responds. It announces fifty names per
-	 * second.
+	 * The hostile host is a tarpit: it accepts connections and never responds. It
+	 * announces fifty node names per second, so that both nodes keep dialling it.
 	 */
 	@Test
-	void whenAnotherHostIsATarpitShouldRelink() throws Exception {
+	void whenDialsToAnUnresponsiveHostHangShouldStillRestoreAResetLink() throws Exception {
 		CountDownLatch caughtA = tarpit(this.scriptOfA);
 		CountDownLatch caughtB = tarpit(this.scriptOfB);
 		DatagramChannel sender = sender("127.0.0.2");
@@ -161,8 +162,8 @@ class RelinkTests {
 			}
 			return null;
 		});
-		assertThat(caughtA.await(20, TimeUnit.SECONDS)).as("node a connects to the tarpit").isTrue();
-		assertThat(caughtB.await(20, TimeUnit.SECONDS)).as("node b connects to the tarpit").isTrue();
+		assertThat(caughtA.await(20, TimeUnit.SECONDS)).as("node a opens eight connections to the host that never responds").isTrue();
+		assertThat(caughtB.await(20, TimeUnit.SECONDS)).as("node b opens eight connections to the host that never responds").isTrue();
 		assertRelinksAfterResets();
 	}
 
@@ -170,7 +171,7 @@ class RelinkTests {
 	 * Each unreachable node has its own address and announces itself once per interval.
 	 */
 	@Test
-	void whenOtherAnnouncedHostsAreUnreachableShouldRelink() throws Exception {
+	void whenManyAnnouncedHostsAreUnreachableShouldStillRestoreAResetLink() throws Exception {
 		int port = unresponsivePort();
 		register("far", UNREACHABLE_NODES, port, this.scriptOfA);
 		register("far", UNREACHABLE_NODES, port, this.scriptOfB);
@@ -194,7 +195,7 @@ class RelinkTests {
 	}
 
 	@Test
-	void whenNoAnnouncementArrivesShouldRelink() throws Exception {
+	void whenNoAnnouncementArrivesShouldStillRestoreAResetLink() throws Exception {
 		Set<AnnouncementChannel> droppingChannels = ConcurrentHashMap.newKeySet();
 		this.network.receiveBy((channel, buffer, timeout, handler) -> {
 			droppingChannels.add(channel);

@@ -25,8 +25,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for an error thrown in each thread of a node while it works. The error is
- * reported, health is DOWN, and the node then recovers.
+ * Tests that a node recovers from an {@link Error} in any of its threads. A debugger
+ * injects the error into each thread in turn. The node must report the error, show its
+ * health as DOWN, and then recover.
  */
 @Tag("once")
 @Tag("timed")
@@ -36,8 +37,9 @@ class ThreadErrorTests {
 	private static final String DEBUGGED = "patient@127.0.0.1";
 
 	/**
-	 * The name of the second node. Its host needs a DNS lookup. The name sorts first, so
-	 * this node yields when both nodes dial.
+	 * The name of the second node. Its host is a name rather than an address, so that the
+	 * debugged node runs a DNS lookup. The node name sorts before {@link #DEBUGGED}, so
+	 * the second node abandons its own attempt when both nodes dial at once.
 	 */
 	private static final String OTHER = "other@localhost";
 
@@ -62,8 +64,8 @@ class ThreadErrorTests {
 			InjectionPoint.unlogged("distribution.node.Dialer", "run", "gossip-dial-"),
 			new InjectionPoint("service.runtime.LinkInputs", "linkDown", "gossip-links-"),
 			InjectionPoint.unlogged("distribution.link.LinkTable", "reportUp", "gossip-dial-"),
-			// This entry precedes the first restart of the debugged node, after which
-			// either node may run the embedded EPMD
+			// Keep this entry before any entry that restarts the debugged node. After a
+			// restart, the embedded EPMD may run in the other node.
 			new InjectionPoint("distribution.epmd.EpmdServerLoop", "serveReady", "macula-epmd-"),
 			new InjectionPoint("distribution.node.PendingHandshakes", "tryAcquire", "gossip-accept-",
 					Cause.INCOMING_LINK),
@@ -111,7 +113,7 @@ class ThreadErrorTests {
 				awaitDown(point);
 				if (point.logged) {
 					await().untilAsserted(
-							() -> assertThat(loggedErrors()).as("errors logged after injecting one at %s", point)
+							() -> assertThat(loggedErrors()).as("number of logged errors after an error was injected at %s", point)
 								.isGreaterThan(errorsBefore));
 				}
 				// The nodes must be linked again, which shows that the error did no
@@ -144,8 +146,9 @@ class ThreadErrorTests {
 	}
 
 	/**
-	 * Suspend connection set-up in the other direction. Both nodes dial after a restart,
-	 * and only one of the connections becomes the link.
+	 * Make the link form in the direction that the cause requires, by suspending
+	 * connection set-up in the opposite direction. Without this, both nodes dial after a
+	 * restart, and either connection can become the link.
 	 */
 	private static void holdOppositeDirection(Debugger debugger, Cause cause) {
 		if (cause == Cause.OUTGOING_LINK) {
@@ -163,7 +166,8 @@ class ThreadErrorTests {
 			case START_OF_OTHER, OUTGOING_LINK -> Objects.requireNonNull(this.other).command("restart");
 			case OWN_START, INCOMING_LINK -> this.debugged.command("restart");
 			case CALL -> this.debugged.command("call");
-			// The host in this name differs from the announcement's source address
+			// The host in this name differs from the announcement's source address, which
+			// makes the node run its host check
 			case ANNOUNCEMENT -> announce("stranger@127.0.0.9");
 			case SILENT_NODE -> announce("silent@localhost");
 		}
@@ -229,8 +233,9 @@ class ThreadErrorTests {
 	 * @param method the method name
 	 * @param thread the prefix of the thread name
 	 * @param cause the action that makes the thread reach the method
-	 * @param logged whether the error is logged. Otherwise it appears, perhaps only
-	 * briefly, as the peer's connection error, which other tests assert.
+	 * @param logged whether the error is logged. An error that is not logged appears as
+	 * the peer's last connection error, perhaps only briefly. Other tests cover that
+	 * case.
 	 */
 	private record InjectionPoint(String type, String method, String thread, Cause cause, boolean logged) {
 
