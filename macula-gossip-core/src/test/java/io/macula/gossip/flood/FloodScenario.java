@@ -37,16 +37,17 @@ final class FloodScenario implements AutoCloseable {
 	private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("gossip.flood.seconds", 1));
 
 	/**
-	 * Maximum join time. Long runs have the machine to themselves and assert the
-	 * documented limit of one second. Short runs may share the machine, so they allow for
-	 * TCP retrying a dropped connection attempt after one and three seconds.
+	 * Maximum time for a new node to join during a flood. Floods of a minute or more run
+	 * on an otherwise idle machine and assert the documented limit of one second. Shorter
+	 * floods may share the machine with other work. Their limit allows TCP to retry a
+	 * dropped connection attempt, which it does after one and three seconds.
 	 */
 	private static final Duration UP_WITHIN = Duration.ofSeconds((LENGTH.toSeconds() < 60) ? 4 : 1);
 
 	/**
-	 * Maximum join time when announcements may be lost: six intervals. If a busy machine
-	 * drops half of all datagrams, two nodes receive nothing from each other in one
-	 * interval out of four.
+	 * Maximum join time when announcements may be lost: six intervals. Several intervals
+	 * are needed because a busy machine may drop half of all datagrams. Two nodes then
+	 * receive nothing from each other in one interval out of four.
 	 */
 	private static final Duration UP_DESPITE_LOSS_WITHIN = Duration.ofSeconds(9);
 
@@ -62,8 +63,8 @@ final class FloodScenario implements AutoCloseable {
 	private static final Duration BETWEEN_NEWCOMERS = Duration.ofSeconds(5);
 
 	/**
-	 * Delay before rejoining. For half an interval after a leave message, the node's
-	 * announcements are ignored as stale.
+	 * Delay before a stopped node is started again. It is needed because peers ignore a
+	 * node's announcements for half an interval after its leave message.
 	 */
 	private static final Duration REJOIN_DELAY = Duration.ofMillis(800);
 
@@ -98,20 +99,21 @@ final class FloodScenario implements AutoCloseable {
 	private static final int MAX_THREADS_PER_NODE = 100;
 
 	/**
-	 * Limit on additional descriptors: 64 handshakes and 16 dials per node, plus the
-	 * connections that the one embedded EPMD allows.
+	 * Maximum number of additional file descriptors during a flood. It covers 64
+	 * handshakes and 16 dials per node, plus the connection limit of the embedded EPMD.
 	 */
 	private static final int MAX_DESCRIPTORS = 6 * 100 + 256 + 1024;
 
 	/**
-	 * Log rate limit for all nodes together, with an initial burst of this size per node.
-	 * In heartbeat mode the limit is per node, because each logs fake names as up.
+	 * Maximum log lines per second for all nodes together. Even in a short flood, each
+	 * node may log this many lines. In heartbeat mode the rate applies to each node
+	 * separately, because every node logs the fake names as up.
 	 */
 	private static final int LINES_PER_SECOND = 2;
 
 	/**
-	 * Additional log lines allowed per node. Its scheduler logs queued warnings later, so
-	 * those of the previous flood may appear during this one.
+	 * Additional log lines allowed per node. A node queues its warnings and logs them
+	 * later, so warnings about the previous flood may appear during the current flood.
 	 */
 	private static final int QUEUED_LINES = 2;
 
@@ -205,7 +207,7 @@ final class FloodScenario implements AutoCloseable {
 				nextJoin = System.nanoTime() + BETWEEN_NEWCOMERS.toNanos();
 			}
 			peak = peak.peakWith(ResourceUse.now());
-			assertThat(isFullMesh(this.nodes)).as("%s flood: the nodes remain a full mesh", kind).isTrue();
+			assertThat(isFullMesh(this.nodes)).as("%s flood: every node stays connected to all other nodes", kind).isTrue();
 			LockSupport.parkNanos(POLL_INTERVAL.toNanos());
 		}
 		peak = peak.peakWith(ResourceUse.afterCollection());
@@ -230,15 +232,15 @@ final class FloodScenario implements AutoCloseable {
 		int maxLines = (this.mode == ConnectionMode.HEARTBEAT) ? (this.nodes.size() + 1) * (int) (seconds + 1)
 				: Math.max(this.nodes.size() + 1, (int) seconds);
 		int otherLines = QUEUED_LINES * this.nodes.size() + ((kind == Flood.Kind.TARPIT) ? EPMD_LINES : 0);
-		assertThat(lines).as("%s flood: additional log lines in %.1f s", kind, seconds)
+		assertThat(lines).as("%s flood: log lines that the flood caused in %.1f s", kind, seconds)
 			.isLessThanOrEqualTo(LINES_PER_SECOND * maxLines + otherLines);
 		assertThat(ResourceUse.afterCollection().heap() - before.heap())
 			.as("%s flood: heap growth in bytes after the flood", kind)
 			.isLessThan(MAX_HEAP_AFTER_FLOOD);
 		String newcomerIsDown = "NodeDownEvent newcomer@127.0.0.1 "
 				+ ((this.mode == ConnectionMode.HEARTBEAT) ? "(LEFT|SILENT)" : "LINK_CLOSED");
-		// Events lag behind the member table, because they queue behind the events for
-		// fake names
+		// Wait for the down events, because they queue behind the events for fake names
+		// and reach the listeners after the member table has changed
 		await(EVENTS_DELIVERED_WITHIN)
 			.untilAsserted(() -> assertThat(downs()).as("%s flood: down events that listeners received", kind)
 				.hasSize(joins.size() * this.nodes.size())
@@ -248,16 +250,16 @@ final class FloodScenario implements AutoCloseable {
 
 	/**
 	 * Assert that the heap, threads and descriptors used during the floods are released.
-	 * Idle threads exit after five seconds.
+	 * This method waits, because idle threads exit only after five seconds.
 	 */
 	void assertResourcesReleased() {
 		await(RELEASED_WITHIN).untilAsserted(() -> {
 			assertThat(ResourceUse.afterCollection().heap() - this.before.heap())
 				.as("heap growth in bytes after all floods")
 				.isLessThan(MAX_HEAP_RETAINED);
-			assertThat(ResourceUse.now().threads()).as("threads after all floods")
+			assertThat(ResourceUse.now().threads()).as("number of live threads after all floods have ended")
 				.isLessThanOrEqualTo(this.before.threads() + 8);
-			assertThat(ResourceUse.now().descriptors()).as("file descriptors after all floods")
+			assertThat(ResourceUse.now().descriptors()).as("number of open file descriptors after all floods have ended")
 				.isLessThanOrEqualTo(this.before.descriptors() + 8);
 		});
 	}
@@ -298,7 +300,8 @@ final class FloodScenario implements AutoCloseable {
 	}
 
 	private boolean isFullMesh(List<GossipClusterService> nodes) {
-		// In heartbeat mode, every name that the flood announces counts as connected
+		// Ignore the flood's fake names in heartbeat mode, where every announced name
+		// counts as connected
 		return TestCluster.isFullMesh(nodes,
 				(name) -> this.mode == ConnectionMode.HEARTBEAT && name.value().startsWith(Flood.FAKE_NAME_PREFIX));
 	}

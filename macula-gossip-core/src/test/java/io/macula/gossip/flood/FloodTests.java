@@ -13,9 +13,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests five linked nodes of a keyed cluster under a flood from one core. No node goes
- * down, a new node can join, and heap, threads, descriptors and log lines stay bounded.
- * The flood process knows the keys, for the kinds of flood that need them.
+ * Tests five linked nodes that share a secret and a cookie, while another process floods
+ * them as fast as one thread can send. No node goes down, a new node can join, and heap,
+ * threads, descriptors and log lines stay bounded. The flood process knows the keys, for
+ * the kinds of flood that need them.
  */
 @Tag("alone")
 @Tag("once")
@@ -48,7 +49,7 @@ class FloodTests {
 
 	@ParameterizedTest
 	@EnumSource(names = "TARPIT", mode = EnumSource.Mode.EXCLUDE)
-	void whenFloodedShouldKeepMembershipAndBoundResourceUse(Flood.Kind kind) throws Exception {
+	void whenFloodedShouldKeepAllNodesUpWithBoundedResourceUse(Flood.Kind kind) throws Exception {
 		scenario.assertSurvives(kind);
 	}
 

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Like {@link FloodTests}, for nodes in heartbeat mode. Under a flood of datagrams from
- * one core, no node goes down and a new node can join.
+ * Like {@link FloodTests}, for nodes in heartbeat mode. While one thread sends datagrams
+ * as fast as it can, no node goes down and a new node can join.
  */
 @Tag("alone")
 @Tag("once")
@@ -26,23 +26,23 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class HeartbeatFloodTests {
 
 	@Test
-	void whenFloodedShouldKeepMembership() throws Exception {
+	void whenFloodedWithDatagramsShouldKeepAllNodesUp() throws Exception {
 		assertSurvivesFloods((builder) -> builder.secret(FloodTests.SECRET), Flood.Kind.JUNK, Flood.Kind.FORGED_NAMES,
 				Flood.Kind.LEAVE_MESSAGES);
 	}
 
 	/**
-	 * The announced names fill the member table. Each name counts as up until its
-	 * announcements stop.
+	 * The flood's fake names fill the member table, because in heartbeat mode each name
+	 * counts as up until its announcements stop.
 	 */
 	@Test
 	@EnabledIfSystemProperty(named = "gossip.flood.seconds", matches = "..+")
-	void whenMemberAnnouncesThousandsOfNamesShouldAdmitANewNodeOnceTheyExpire() throws Exception {
+	void whenFakeNamesFillTheMemberTableShouldAdmitANewNodeOnceTheNamesExpire() throws Exception {
 		assertSurvivesFloods((builder) -> builder.secret(FloodTests.SECRET), Flood.Kind.NAMES);
 	}
 
 	@Test
-	void whenOpenClusterIsFloodedWithNamesShouldKeepMembership() throws Exception {
+	void whenOpenClusterIsFloodedWithFakeNodeNamesShouldKeepRealNodesUp() throws Exception {
 		assertSurvivesFloods(UnaryOperator.identity(), Flood.Kind.FORGED_NAMES);
 	}
 

@@ -44,7 +44,7 @@ class HostileDatagramTests {
 	private static final int MAX_NODES = 50;
 
 	@Test
-	void whenFloodedWithRandomAndMutatedDatagramsShouldKeepMembersAndLimitLogging(CapturedOutput output)
+	void randomAndMutatedDatagramsShouldNotDisconnectMembersOrFloodTheLog(CapturedOutput output)
 			throws Exception {
 		try (TestCluster cluster = new TestCluster(); DatagramChannel attacker = Loopback.openSender()) {
 			GossipClusterService open = cluster.node("open@127.0.0.1", (builder) -> builder.maxNodes(MAX_NODES));
@@ -97,7 +97,8 @@ class HostileDatagramTests {
 				throttle(i, target);
 			}
 			assertThat(received(target)).as("datagrams that reached the node").isGreaterThan(LEAVE_MESSAGES / 3);
-			// stop() returns only after all events have been delivered
+			// Stop the node before reading its events, because stop() waits until all
+			// events have been delivered
 			target.stop();
 			assertThat(events.events).contains("NodeUpEvent friend@127.0.0.1")
 				.doesNotContain("NodeDownEvent friend@127.0.0.1 LEFT");

@@ -10,8 +10,8 @@ import io.macula.gossip.testing.Flood;
 import org.slf4j.LoggerFactory;
 
 /**
- * The lines that the nodes log, except the start-up and membership lines that they also
- * log without a flood.
+ * Collects the log lines that a flood causes. It skips the start-up and membership lines
+ * that nodes also log without a flood.
  */
 final class LoggedLines extends AppenderBase<ILoggingEvent> {
 

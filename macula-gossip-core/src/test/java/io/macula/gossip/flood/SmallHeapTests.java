@@ -46,8 +46,8 @@ class SmallHeapTests {
 	private static final int MEGABYTE = 1024 * 1024;
 
 	/**
-	 * The maximum number of metadata entries. {@link #LENGTH} is close to the maximum
-	 * length of a value.
+	 * Number of entries in each metadata message, which is the most that a node accepts.
+	 * Each value has about {@link #LENGTH} characters, which is also close to the limit.
 	 */
 	private static final int KEYS = 64;
 
@@ -91,7 +91,7 @@ class SmallHeapTests {
 	}
 
 	@Test
-	void whenSeventeenLinksSendUnfinishedLargeFramesShouldSurvive() throws Exception {
+	void whenSeventeenPeersSendUnfinishedLargeFramesShouldNotRunOutOfMemory() throws Exception {
 		byte[] frame = new byte[15 * MEGABYTE];
 		for (int i = 0; i < 17; i++) {
 			Socket link = link("frames" + i);
@@ -102,7 +102,7 @@ class SmallHeapTests {
 	}
 
 	@Test
-	void whenSixteenFramesInflateToSixteenMegabytesShouldSurvive() throws Exception {
+	void whenSixteenCompressedFramesEachExpandToSixteenMegabytesShouldNotRunOutOfMemory() throws Exception {
 		byte[] body = new byte[16 * MEGABYTE - 1000];
 		ByteArrayOutputStream deflated = new ByteArrayOutputStream();
 		DataOutputStream term = new DataOutputStream(new DeflaterOutputStream(deflated));
@@ -123,7 +123,7 @@ class SmallHeapTests {
 	}
 
 	@Test
-	void whenMetadataChangesPileUpBehindASlowListenerShouldSurvive() throws Exception {
+	void whenMetadataChangesQueueBehindASlowListenerShouldNotRunOutOfMemory() throws Exception {
 		String name = "changes@127.0.0.1";
 		Socket link = link("changes");
 		for (int i = 0; i < 1900; i++) {
@@ -146,7 +146,7 @@ class SmallHeapTests {
 	}
 
 	@Test
-	void whenTwentyThousandUnreachableNamesAreAnnouncedShouldSurvive() throws Exception {
+	void whenTwentyThousandUnreachableNodesAreAnnouncedShouldNotRunOutOfMemory() throws Exception {
 		try (DatagramChannel sender = DatagramChannel.open(StandardProtocolFamily.INET)) {
 			sender.bind(new InetSocketAddress("127.0.0.2", 0));
 			sender.setOption(StandardSocketOptions.IP_MULTICAST_IF,

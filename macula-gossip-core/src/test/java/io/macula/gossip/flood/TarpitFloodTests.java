@@ -13,9 +13,11 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests five nodes of an open cluster while one core announces a thousand names whose
- * connections never respond. An open cluster dials any node that announces its own host.
- * No node goes down, and a node that leaves and returns links with all others again.
+ * Tests five nodes of an open cluster while another process announces a thousand fake
+ * node names. The names lead to a tarpit: a port that accepts connections and never
+ * responds. An open cluster dials every announced name whose host matches the sender's
+ * address. No real node may go down, and a restarted node must link with all other nodes
+ * again.
  */
 @Tag("alone")
 @Tag("once")
@@ -25,11 +27,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 class TarpitFloodTests {
 
 	@Test
-	void whenAThousandNamesLeadToATarpitShouldKeepMembership() throws Exception {
+	void whenAThousandAnnouncedNodesAcceptConnectionsButNeverRespondShouldKeepRealNodesUp() throws Exception {
 		try (FloodScenario scenario = new FloodScenario(ConnectionMode.DISTRIBUTION,
 				(builder) -> builder.links((links) -> links.setCookie(CookieChoice.OPEN_CLUSTER)))) {
 			assertThat(scenario.assertSurvives(Flood.Kind.TARPIT))
-				.as("the tarpit's summary of announcements sent and connections accepted")
+				.as("the flooding process reports that it registered all 1000 names and accepted at least ten connections")
 				.matches("sent \\d{3,} for 1000 of 1000 names, which caught [1-9]\\d+ connections");
 			scenario.assertResourcesReleased();
 		}

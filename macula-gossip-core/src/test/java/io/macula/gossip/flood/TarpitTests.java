@@ -30,8 +30,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for a host with hundreds of names that accepts connections and never responds.
- * The cluster is open, so it dials any node that announces its own host.
+ * Tests for a tarpit: a host that announces hundreds of node names, accepts connections
+ * and never responds. The cluster is open, so its nodes dial every announced name whose
+ * host matches the sender's address.
  */
 @Tag("alone")
 @Timeout(90)
@@ -49,7 +50,7 @@ class TarpitTests {
 	private final CountDownLatch testFinished = new CountDownLatch(1);
 
 	@Test
-	void whenHostIsATarpitShouldStillLinkAndRelinkOtherNodes() throws Exception {
+	void whenAHostAcceptsConnectionsButNeverRespondsShouldStillLinkWithOtherNodes() throws Exception {
 		try (TestCluster cluster = new TestCluster();
 				WireScript script = new WireScript(cluster.epmdPort());
 				ServerSocket tarpit = new ServerSocket(0, NAMES, InetAddress.getByName("127.0.0.2"))) {
@@ -89,8 +90,8 @@ class TarpitTests {
 	}
 
 	/**
-	 * Wait up to ten seconds for a link. A dial to the tarpit lasts a minute, so a link
-	 * that queued behind one would miss this limit.
+	 * Wait up to ten seconds for a link. A dial to the tarpit lasts a minute, so this
+	 * wait times out if the real node's dial is queued behind a dial to the tarpit.
 	 */
 	private static void awaitLink(GossipClusterService a, GossipClusterService b) {
 		Awaitility.await()
