@@ -50,7 +50,8 @@ final class CpuLoad implements AutoCloseable {
 			List<String> lines = Files.readAllLines(Path.of("/proc/stat"));
 			long cores = lines.stream().filter((line) -> line.matches("cpu\\d.*")).count();
 			String[] ticks = lines.get(0).split(" +");
-			// User, nice, system, interrupts, soft interrupts and stolen time
+			// Sum the /proc/stat columns that count as busy: user, nice, system, irq,
+			// softirq and steal
 			long busy = IntStream.of(1, 2, 3, 6, 7, 8).mapToLong((column) -> Long.parseLong(ticks[column])).sum();
 			this.samples.put(HostCluster.now(), busy * MILLIS_PER_TICK / cores);
 		}

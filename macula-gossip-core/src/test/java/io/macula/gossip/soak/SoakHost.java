@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class SoakHost implements AutoCloseable {
 
 	/**
-	 * Stalls up to this many milliseconds are ignored, because a resumed process records
-	 * the end of its pause slightly late.
+	 * Stall time up to this many milliseconds is ignored. A resumed process records the
+	 * end of its pause slightly late, so a deliberate pause would otherwise count as a
+	 * stall in the period that follows it.
 	 */
 	private static final int MAX_IGNORED_STALL_MILLIS = 100;
 

@@ -39,8 +39,8 @@ final class SoakScenario implements AutoCloseable {
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
 	/**
-	 * Starting every JVM and making a TLS handshake for each pair of nodes keeps two
-	 * cores busy for about half a minute.
+	 * Timeout for the initial start. Starting every JVM and making a TLS handshake for
+	 * each pair of nodes keeps two cores busy for about half a minute.
 	 */
 	private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
@@ -108,8 +108,8 @@ final class SoakScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Return the number of late events allowed under packet loss: four for both ends of
-	 * two links, plus one per thousand events.
+	 * Return the number of late events allowed under packet loss. The base of four lets
+	 * two links each be late at both ends. One more is allowed for every thousand events.
 	 */
 	int maxLateUnderLoss() {
 		return 4 + this.eventsUnderLoss / 1000;
@@ -209,7 +209,7 @@ final class SoakScenario implements AutoCloseable {
 		else {
 			this.lateDueToStalls += late.size();
 			assertThat(unexcused)
-				.as("%s: late events (the last came after %d ms, and the limit is %d ms)", change, last, limit - since)
+				.as("membership events that missed their time limit after '%s' (the last event took %d ms; the limit is %d ms)", change, last, limit - since)
 				.isEmpty();
 		}
 	}
@@ -224,8 +224,9 @@ final class SoakScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Count and clear the events since the last call. A node may report the same peer as
-	 * down only once in that period.
+	 * Count the down events since the last call, and then clear all recorded events. A
+	 * down event is unexpected if {@code mayGoDown} rejects it, or if the node has
+	 * already reported the same peer as down in that period.
 	 * @param mayGoDown tests whether a down event is allowed, given the host numbers of
 	 * the observer and the subject
 	 * @return the unexpected down events

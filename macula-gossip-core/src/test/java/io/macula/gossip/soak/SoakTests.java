@@ -22,10 +22,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests thirty linked nodes on ten hosts under random faults. After each fault, every
- * node has the correct membership within the stated bound, no live node is down, and
- * resource use does not grow. Each host runs three nodes in one process, because thirty
- * processes would saturate two cores. Packet loss affects both UDP datagrams and TCP
- * links.
+ * node must report the correct membership within that fault's time limit. No unaffected
+ * node may be reported as down, and resource use must not grow. Each host runs three
+ * nodes in one process, because thirty processes would saturate two cores. Packet loss
+ * affects both UDP datagrams and TCP links.
  */
 @Tag("alone")
 @Tag("once")
@@ -44,7 +44,8 @@ class SoakTests {
 	private static final Duration STARTED = Duration.ofSeconds(1);
 
 	/**
-	 * Time to detect a vanished host: 2.1 intervals until suspicion, 1.2 for the probe.
+	 * Time to detect an unresponsive host. Its nodes become suspect after 2.1 intervals,
+	 * and the liveness probe times out after another 1.2.
 	 */
 	private static final Duration UNRESPONSIVE = Duration.ofMillis(4950);
 
@@ -95,7 +96,7 @@ class SoakTests {
 	}
 
 	@Test
-	void whenFaultsAreRandomShouldConvergeWithinTheBound() throws Exception {
+	void whenRandomFaultsAreInjectedMembershipShouldConvergeWithinTheTimeLimit() throws Exception {
 		this.scenario = new SoakScenario(HOSTS, NODES_EACH);
 		// Warm up, so that one-time allocations are not measured
 		kill(true);
@@ -130,15 +131,15 @@ class SoakTests {
 			long later = median(heaps.subList((heaps.size() + 1) / 2, heaps.size()));
 			System.out.printf("%.1f MB of heap in the first half, %.1f in the second, as medians of %d samples%n",
 					earlier / 1048576.0, later / 1048576.0, heaps.size());
-			assertThat(later - earlier).as("growth of the median heap between the halves of the run, in bytes")
+			assertThat(later - earlier).as("growth of the median heap from the first half of the soak test to the second half, in bytes")
 				.isLessThan(MAX_HEAP_DRIFT);
 		}
 		assertThat(this.scenario.falseDowns()).isZero();
 		assertThat(this.scenario.lateUnderLoss()).isLessThanOrEqualTo(this.scenario.maxLateUnderLoss());
-		assertThat(after.heap() - before.heap()).as("heap growth during the run, in bytes").isLessThan(MAX_HEAP_GROWTH);
-		assertThat(after.threads()).as("threads after the run")
+		assertThat(after.heap() - before.heap()).as("heap growth during the soak test, in bytes").isLessThan(MAX_HEAP_GROWTH);
+		assertThat(after.threads()).as("number of live threads at the end of the soak test")
 			.isLessThanOrEqualTo(before.threads() + MAX_EXTRA_THREADS);
-		assertThat(after.descriptors()).as("file descriptors after the run")
+		assertThat(after.descriptors()).as("number of open file descriptors at the end of the soak test")
 			.isLessThanOrEqualTo(before.descriptors() + 8);
 	}
 
@@ -157,7 +158,8 @@ class SoakTests {
 				this.lostPackets = true;
 				this.scenario.setPacketLoss(this.random.nextInt(3) == 0 || first);
 				if (first) {
-					// Ensure that even the shortest run has a fault under packet loss
+					// Kill a process now, so that even the shortest soak test includes a
+					// fault during packet loss
 					kill(true);
 				}
 			}
@@ -197,7 +199,7 @@ class SoakTests {
 		SoakHost victim = randomHost();
 		long began = HostCluster.now();
 		victim.restart();
-		SoakScenario.await("the restarted process's nodes stop",
+		SoakScenario.await("the nodes in the process report a down event after the restart command",
 				() -> victim.seen().stream().anyMatch(SoakHost.Seen::isDown));
 		this.scenario.settle("the nodes of a process stopped and started", began, STARTED.multipliedBy(NODES_EACH));
 		expect("restart", about(victim));
@@ -245,9 +247,10 @@ class SoakTests {
 	}
 
 	/**
-	 * Block one direction between two hosts, with random loss turned off. If the packet
-	 * that closes a link were also lost, the peer would still receive announcements and
-	 * would notice the closed link only after the tick time.
+	 * Block one direction between two hosts, with random loss turned off. Random loss
+	 * could drop the packet that closes the link. The peer would then keep receiving
+	 * announcements and would notice the closed link only after the keep-alive timeout
+	 * ({@code tick-time}).
 	 */
 	private void oneWayLoss() {
 		this.scenario.setPacketLoss(false);
@@ -279,7 +282,8 @@ class SoakTests {
 	}
 
 	/**
-	 * Pick any host but the first, which runs throughout to measure resource use.
+	 * Pick a random host for a fault. The first host is never picked, because it must
+	 * keep running so that its resource use can be measured.
 	 */
 	private SoakHost randomHost() {
 		return this.scenario.hosts().get(between(1, HOSTS));
