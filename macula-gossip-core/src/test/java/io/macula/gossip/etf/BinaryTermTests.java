@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class BinaryTermTests {
 
 	@Test
-	void whenSourceArrayIsModifiedShouldNotChange() {
+	void modifyingTheSourceArrayShouldNotChangeTheTerm() {
 		byte[] bytes = { 1, 2 };
 		BinaryTerm term = BinaryTerm.of(bytes);
 		bytes[0] = 9;
@@ -22,7 +22,7 @@ class BinaryTermTests {
 	}
 
 	@Test
-	void whenReturnedArrayIsModifiedShouldNotChange() {
+	void modifyingTheReturnedArrayShouldNotChangeTheTerm() {
 		BinaryTerm term = BinaryTerm.of((byte) 1, (byte) 2);
 		term.bytes()[0] = 9;
 		assertThat(term).isEqualTo(BinaryTerm.of((byte) 1, (byte) 2));
@@ -31,7 +31,7 @@ class BinaryTermTests {
 	}
 
 	@Test
-	void whenBinaryFillsMostOfRetainedBufferShouldNotCopyIt() throws Exception {
+	void zeroCopyDecoderShouldShareTheInputArrayOnlyWithABinaryThatFillsMostOfIt() throws Exception {
 		byte[] encoded = TermEncoder.encode(TupleTerm.of(BinaryTerm.ofUtf8("a"), BinaryTerm.ofUtf8("grüße, länger")));
 		TupleTerm tuple = (TupleTerm) new TermDecoder(TermLimits.DEFAULTS, true).decode(encoded);
 		assertThat(tuple.get(1)).isEqualTo(BinaryTerm.ofUtf8("grüße, länger"))
@@ -55,7 +55,7 @@ class BinaryTermTests {
 	}
 
 	@Test
-	void whenBytesAreNotUtf8ShouldReturnNullText() {
+	void whenBytesAreNotUtf8ConversionToTextShouldReturnNull() {
 		assertThat(BinaryTerm.of((byte) 0xFF).utf8()).isNull();
 		assertThat(BinaryTerm.of((byte) 0xC0, (byte) 0x80).utf8()).as("an overlong encoding is not valid UTF-8")
 			.isNull();

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class BitStringTermTests {
 
 	@Test
-	void whenOnlyUnusedBitsDifferShouldBeEqual() {
+	void bitStringsThatDifferOnlyInPaddingBitsShouldBeEqual() {
 		BitStringTerm term = BitStringTerm.of(new byte[] { 1, 0x5F }, 3);
 		assertThat(term).isEqualTo(BitStringTerm.of(new byte[] { 1, 0x40 }, 3))
 			.hasSameHashCodeAs(BitStringTerm.of(new byte[] { 1, 0x40 }, 3));
@@ -22,12 +22,12 @@ class BitStringTermTests {
 	}
 
 	@Test
-	void whenBitCountsDifferShouldNotBeEqual() {
+	void bitStringsWithDifferentBitCountsShouldNotBeEqual() {
 		assertThat(BitStringTerm.of(new byte[1], 3)).isNotEqualTo(BitStringTerm.of(new byte[1], 4));
 	}
 
 	@Test
-	void whenSourceOrReturnedArrayIsModifiedShouldNotChange() {
+	void modifyingTheSourceOrReturnedArrayShouldNotChangeTheTerm() {
 		byte[] bytes = { 0x40 };
 		BitStringTerm term = BitStringTerm.of(bytes, 2);
 		bytes[0] = 0;

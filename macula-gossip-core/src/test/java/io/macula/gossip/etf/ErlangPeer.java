@@ -17,8 +17,8 @@ import io.macula.gossip.testing.Loopback;
 import org.opentest4j.AssertionFailedError;
 
 /**
- * An Erlang VM that a test controls through standard input and output. The VM runs
- * without distribution.
+ * An Erlang VM that a test controls through standard input and output. Erlang
+ * distribution (clustering) is not enabled in this VM.
  */
 final class ErlangPeer implements Closeable {
 

@@ -19,7 +19,7 @@ class FloatTermTests {
 
 	@ParameterizedTest
 	@ValueSource(doubles = { Double.NaN, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY })
-	void whenNotFiniteShouldRefuseIt(double value) {
+	void whenValueIsNanOrInfiniteShouldRejectIt(double value) {
 		assertThatIllegalArgumentException().isThrownBy(() -> FloatTerm.of(value))
 			.withMessageContaining("float " + value);
 	}

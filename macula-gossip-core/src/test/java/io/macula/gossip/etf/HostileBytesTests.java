@@ -33,7 +33,7 @@ class HostileBytesTests {
 	private final Random random = new Random(SEED);
 
 	@Test
-	void whenTermsAreMutatedShouldThrowOnlyMalformedTermException() {
+	void mutatedInputShouldEitherDecodeOrThrowMalformedTermException() {
 		List<byte[]> samples = samples();
 		int terms = 0;
 		for (int count = 0; count < INPUTS; count++) {
@@ -64,7 +64,7 @@ class HostileBytesTests {
 	}
 
 	@Test
-	void whenBytesAreRandomShouldThrowOnlyMalformedTermException() {
+	void randomInputShouldEitherDecodeOrThrowMalformedTermException() {
 		for (int count = 0; count < INPUTS; count++) {
 			byte[] bytes = new byte[1 + this.random.nextInt(100)];
 			this.random.nextBytes(bytes);

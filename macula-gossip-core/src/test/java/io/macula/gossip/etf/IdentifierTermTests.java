@@ -54,7 +54,7 @@ class IdentifierTermTests {
 	}
 
 	@Test
-	void whenCreationsDifferShouldNotBeEqual() {
+	void pidsAndPortsFromDifferentIncarnationsOfANodeShouldNotBeEqual() {
 		assertThat(new PidTerm(NODE, 1, 2, 3)).isEqualTo(new PidTerm(NODE, 1, 2, 3))
 			.isNotEqualTo(new PidTerm(NODE, 1, 2, 4));
 		assertThat(new PortTerm(NODE, -1, 3)).isEqualTo(new PortTerm(NODE, -1, 3))

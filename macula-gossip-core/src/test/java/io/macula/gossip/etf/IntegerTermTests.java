@@ -18,7 +18,7 @@ class IntegerTermTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { Long.MIN_VALUE, -1, 0, 255, 256, Long.MAX_VALUE })
-	void whenCreatedFromLongOrEqualBigIntegerShouldBeEqual(long value) {
+	void termsFromALongAndABigIntegerOfTheSameValueShouldBeEqual(long value) {
 		IntegerTerm term = IntegerTerm.of(BigInteger.valueOf(value));
 		assertThat(term).isEqualTo(IntegerTerm.of(value)).hasSameHashCodeAs(IntegerTerm.of(value));
 		assertThat(term.isLong()).isTrue();
@@ -39,7 +39,7 @@ class IntegerTermTests {
 	}
 
 	@Test
-	void whenComparedShouldOrderByValue() {
+	void integerTermsShouldBeOrderedByNumericValue() {
 		assertThat(IntegerTerm.of(1)).isLessThan(IntegerTerm.of(2)).isLessThan(IntegerTerm.of(BIG));
 		assertThat(IntegerTerm.of(BIG.negate().subtract(BigInteger.ONE))).isLessThan(IntegerTerm.of(Long.MIN_VALUE));
 	}

@@ -60,7 +60,7 @@ class MalformedTermTests {
 
 	@ParameterizedTest
 	@CsvSource({ "x1.5, %.20e", "1e9, %.20e", "NaN, %.20e", "0x1.0p3, %.20e", "1.0e999, Infinity" })
-	void whenLegacyFloatTextIsInvalidShouldRefuseIt(String text, String why) {
+	void whenTextEncodedFloatIsInvalidShouldRejectIt(String text, String why) {
 		byte[] bytes = new byte[33];
 		bytes[0] = (byte) Tag.VERSION;
 		bytes[1] = Tag.FLOAT_EXT;
@@ -107,7 +107,7 @@ class MalformedTermTests {
 	}
 
 	@Test
-	void whenFunctionDeclaresWrongSizeShouldRefuseIt() {
+	void whenEncodedErlangFunctionDeclaresTheWrongSizeShouldRejectIt() {
 		String hex = "83 70 00 00 00 36 02" + " 11".repeat(16)
 				+ " 00 00 00 07 00 00 00 00 77 01 6d 61 07 62 00 32 9b 0d 58 77 01 6e 00 00 00 09 00 00 00 00 00 00 00 00";
 		assertThatExceptionOfType(MalformedTermException.class).isThrownBy(() -> this.decoder.decode(HEX.parseHex(hex)))

@@ -23,7 +23,7 @@ class MapTermTests {
 	private static final Term ONE = IntegerTerm.of(1);
 
 	@Test
-	void whenOnlyTheOrderDiffersShouldBeEqualAndKeepTheOrder() {
+	void mapShouldKeepInsertionOrderButIgnoreItInEquals() {
 		MapTerm term = map(B, ONE, A, B);
 		assertThat(term).isEqualTo(map(A, B, B, ONE)).hasSameHashCodeAs(map(A, B, B, ONE));
 		assertThat(term.entries()).containsExactly(Map.entry(B, ONE), Map.entry(A, B));
@@ -32,7 +32,7 @@ class MapTermTests {
 	}
 
 	@Test
-	void whenKeyOrValueDiffersShouldNotBeEqual() {
+	void mapsWithADifferentKeyOrValueShouldNotBeEqual() {
 		assertThat(MapTerm.of(A, ONE)).isNotEqualTo(MapTerm.of(B, ONE))
 			.isNotEqualTo(MapTerm.of(A, B))
 			.isNotEqualTo(MapTerm.EMPTY)
@@ -40,7 +40,7 @@ class MapTermTests {
 	}
 
 	@Test
-	void getShouldReturnValueOfExactKey() {
+	void getShouldDistinguishAnIntegerKeyFromAFloatKeyOfTheSameValue() {
 		MapTerm term = map(ONE, A, FloatTerm.of(1), B);
 		assertThat(term.get(ONE)).isEqualTo(A);
 		assertThat(term.get(FloatTerm.of(1))).isEqualTo(B);
@@ -48,14 +48,14 @@ class MapTermTests {
 	}
 
 	@Test
-	void whenKeysAreMapsShouldFindThem() {
+	void getShouldFindAKeyThatIsItselfAMap() {
 		MapTerm term = MapTerm.of(map(A, ONE, B, A), B);
 		assertThat(term.get(map(B, A, A, ONE))).isEqualTo(B);
 		assertThat(term.get(map(B, A, A, A))).isNull();
 	}
 
 	@Test
-	void whenSourceMapIsModifiedShouldNotChange() {
+	void modifyingTheSourceMapShouldNotChangeTheTerm() {
 		Map<Term, Term> pairs = new LinkedHashMap<>(Map.of(A, ONE));
 		MapTerm term = MapTerm.of(pairs);
 		pairs.clear();
@@ -64,7 +64,7 @@ class MapTermTests {
 	}
 
 	@Test
-	void whenTooManyKeysAreUnsortableShouldNotConvertToJavaMap() {
+	void whenMapHasOver1000KeysOfMixedTypesShouldNotConvertItToAJavaMap() {
 		Map<Term, Term> keys = new LinkedHashMap<>();
 		for (int i = 0; i < Keys.MOST_UNSORTED; i++) {
 			keys.put(Term.of((i % 2 == 0) ? (Object) i : String.valueOf(i)), ONE);

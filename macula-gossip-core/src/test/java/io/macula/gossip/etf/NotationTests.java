@@ -52,7 +52,7 @@ class NotationTests {
 	}
 
 	@Test
-	void whenTextExceedsMaximumLengthShouldTruncateIt() {
+	void toStringShouldTruncateOutputAtTheGivenMaximumLength() {
 		assertThat(ListTerm.of(IntegerTerm.of(1), IntegerTerm.of(2)).toString(5)).isEqualTo("[1,2]");
 		assertThat(ListTerm.of(IntegerTerm.of(1), IntegerTerm.of(2)).toString(4)).isEqualTo("[1,2...");
 		for (Term large : List.of(BinaryTerm.of(new byte[20_000_000]), BinaryTerm.ofUtf8("x".repeat(20_000_000)),
@@ -65,7 +65,7 @@ class NotationTests {
 	}
 
 	@Test
-	void whenTextHoldsControlCharactersShouldEscapeThem() {
+	void toStringShouldEscapeControlCharacters() {
 		assertThat(AtomTerm.of("a\nb\u0000\u202E")).hasToString("'a\\nb\\x{0}\\x{202e}'");
 		assertThat(new PidTerm(AtomTerm.of("a\nb"), 1, 0, 0)).hasToString("<'a\\nb'.1.0>");
 		assertThat(BinaryTerm.ofUtf8("a\u001B")).hasToString("<<97,27>>");

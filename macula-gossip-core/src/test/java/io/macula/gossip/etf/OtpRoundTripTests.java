@@ -46,7 +46,7 @@ class OtpRoundTripTests {
 	}
 
 	@Test
-	void whenJavaEncodesOtpShouldReadTheSameTerm() throws IOException {
+	void termEncodedByJavaShouldSurviveARoundTripThroughErlang() throws IOException {
 		TermGenerator generator = TermGenerator.ofEverything(new Random(SEED));
 		for (int count = 0; count < TERMS; count++) {
 			Term term = generator.next();
@@ -58,7 +58,7 @@ class OtpRoundTripTests {
 	}
 
 	@Test
-	void whenOtpEncodesJavaShouldReadTheSameTerm() throws IOException {
+	void termEncodedByErlangShouldSurviveARoundTripThroughJava() throws IOException {
 		for (int count = 0; count < TERMS; count++) {
 			byte[] encoded = erlang.make(SEED + count, count);
 			Term term = this.decoder.decode(encoded);
@@ -68,7 +68,7 @@ class OtpRoundTripTests {
 	}
 
 	@Test
-	void whenJavaPrintsTermOtpShouldParseTheSameTerm() throws IOException {
+	void termPrintedByJavaShouldParseToTheSameTermInErlang() throws IOException {
 		TermGenerator generator = TermGenerator.ofData(new Random(SEED));
 		for (int count = 0; count < TERMS; count++) {
 			Term term = generator.next();
@@ -77,19 +77,19 @@ class OtpRoundTripTests {
 	}
 
 	@Test
-	void whenAFloatIsNegativeZeroOtpShouldKeepItsSign() throws IOException {
+	void negativeZeroShouldKeepItsSignInARoundTripThroughErlang() throws IOException {
 		Term term = FloatTerm.of(-0.0);
 		assertThat(this.decoder.decode(erlang.encodeAgain(TermEncoder.encode(term)))).isEqualTo(term);
 	}
 
 	@Test
-	void whenAnIntegerIsVeryLargeOtpShouldReadIt() throws IOException {
+	void veryLargeIntegerShouldSurviveARoundTripThroughErlang() throws IOException {
 		Term term = IntegerTerm.of(BigInteger.ONE.shiftLeft(500_000).negate());
 		assertThat(this.decoder.decode(erlang.encodeAgain(TermEncoder.encode(term)))).isEqualTo(term);
 	}
 
 	@Test
-	void whenOtpTermsAreConcatenatedJavaShouldDecodeThemInOrder() throws IOException {
+	void concatenatedTermsFromErlangShouldBeDecodedInOrder() throws IOException {
 		byte[] first = erlang.make(SEED, 4);
 		byte[] second = erlang.make(SEED + 1, 0);
 		ByteBuffer both = ByteBuffer.allocate(first.length + second.length).put(first).put(second).flip();

@@ -27,7 +27,8 @@ class TermDecoderLimitsTests {
 	private static final TermLimits GENEROUS = new TermLimits(TermLimits.MAX_DEPTH, Integer.MAX_VALUE,
 			TermLimits.MAX_BYTES);
 
-	// 1 KiB per nesting level (see TermLimits), plus the JVM's guard and shadow pages
+	// A thread stack size that must be enough for the deepest term: 1 KiB per nesting
+	// level (see TermLimits), plus 192 KiB for the pages that the JVM reserves
 	private static final int SMALL_STACK = TermLimits.MAX_DEPTH * 1024 + 192 * 1024;
 
 	private static final String FUNCTION = "70" + "%08x" + "00".repeat(21) + "00000001" + "7700" + "6100" + "6100"
@@ -35,7 +36,7 @@ class TermDecoderLimitsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "6801", "6900000001", "6c00000001", "7400000001" + "6101" })
-	void whenNestedDeeperThanTheLimitShouldRefuseIt(String opening) throws MalformedTermException {
+	void whenTermIsNestedDeeperThanTheLimitShouldRejectIt(String opening) throws MalformedTermException {
 		TermDecoder decoder = new TermDecoder(new TermLimits(3, 100, 1000));
 		assertThatExceptionOfType(MalformedTermException.class)
 			.isThrownBy(() -> decoder.decode(HEX.parseHex("83" + opening.repeat(4) + "6a".repeat(8))))
@@ -45,7 +46,7 @@ class TermDecoderLimitsTests {
 	}
 
 	@Test
-	void whenListIsEncodedAsChainedTailsShouldNotCountThemAsNesting() throws MalformedTermException {
+	void listsNestedInTailPositionShouldNotCountTowardsTheDepthLimit() throws MalformedTermException {
 		TermDecoder decoder = new TermDecoder(new TermLimits(1, 100_000, 1_000_000));
 		ListTerm term = (ListTerm) decoder.decode(HEX.parseHex("83" + "6c0000000161ff".repeat(30_000) + "6a"));
 		assertThat(term.elements()).hasSize(30_000);
@@ -87,7 +88,7 @@ class TermDecoderLimitsTests {
 	}
 
 	@Test
-	void whenEachNestedTupleDeclaresAllRemainingBytesShouldBoundAllocation() throws MalformedTermException {
+	void whenNestedTuplesEachDeclareAHugeSizeShouldAllocateBoundedMemory() throws MalformedTermException {
 		TermDecoder decoder = new TermDecoder(GENEROUS);
 		ByteBuffer bytes = ByteBuffer.allocate(1_000_000).put((byte) Tag.VERSION);
 		while (bytes.remaining() > 5) {
@@ -99,7 +100,8 @@ class TermDecoderLimitsTests {
 	private static long allocatedByRefusing(TermDecoder decoder, byte[] bytes) {
 		ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 		long allocated = Long.MAX_VALUE;
-		// Take the minimum, because the first round also allocates for class loading
+		// Measure three times and keep the lowest result, because class loading inflates
+		// the first measurement
 		for (int round = 0; round < 3; round++) {
 			long before = threads.getThreadAllocatedBytes(Thread.currentThread().getId());
 			try {
@@ -116,7 +118,7 @@ class TermDecoderLimitsTests {
 
 	@Test
 	@Timeout(20)
-	void whenKeysHaveTheSameHashShouldNotSlowDown() throws MalformedTermException {
+	void whenAllMapKeysHaveTheSameHashCodeShouldStillDecodeQuickly() throws MalformedTermException {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 		int keys = 1 << 16;
 		bytes.writeBytes(HEX.parseHex("8374"));
@@ -137,7 +139,7 @@ class TermDecoderLimitsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "6801", "6c00000001", "7400000001" + "61ff" })
-	void whenNestedToMaximumDepthShouldNotOverflowSmallStack(String opening) throws Exception {
+	void whenTermIsNestedToMaximumDepthShouldNotOverflowASmallThreadStack(String opening) throws Exception {
 		String end = "6a" + ((opening.startsWith("6c")) ? "6a".repeat(TermLimits.MAX_DEPTH) : "");
 		byte[] bytes = HEX.parseHex("83" + opening.repeat(TermLimits.MAX_DEPTH) + end);
 		onSmallStack(() -> {

@@ -26,7 +26,7 @@ class TermEncoderTests {
 
 	@ParameterizedTest
 	@MethodSource("terms")
-	void shouldUseSmallestModernEncoding(Term term, String hex) {
+	void shouldUseTheShortestEncodingThatIsNotDeprecated(Term term, String hex) {
 		assertThat(HEX.formatHex(TermEncoder.encode(term))).isEqualTo("83 " + hex);
 	}
 
@@ -57,7 +57,7 @@ class TermEncoderTests {
 	}
 
 	@Test
-	void whenSizeExceedsOneByteShouldUseLargeEncoding() {
+	void whenLengthExceeds255ShouldUseLargeEncoding() {
 		byte[] atom = TermEncoder.encode(AtomTerm.of("é".repeat(128)));
 		assertThat(HEX.formatHex(atom, 0, 4)).isEqualTo("83 76 01 00");
 		byte[] tuple = TermEncoder.encode(new TupleTerm(Collections.nCopies(256, ListTerm.EMPTY)));
@@ -77,7 +77,7 @@ class TermEncoderTests {
 	}
 
 	@Test
-	void whenOutputIsTakenShouldReset() {
+	void takeShouldReturnTheBytesAndEmptyTheEncoder() {
 		TermEncoder encoder = new TermEncoder((byte) 112).write(NODE);
 		byte[] taken = encoder.take();
 		assertThat(HEX.formatHex(taken)).isEqualTo("70 83 77 03 61 40 62");

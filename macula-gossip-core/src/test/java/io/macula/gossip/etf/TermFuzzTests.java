@@ -14,14 +14,16 @@ class TermFuzzTests {
 	private static final TermLimits LIMITS = new TermLimits(256, 5_000, 100_000);
 
 	/**
-	 * The allocation limit per input byte. Each byte encodes at most one value, and a
-	 * value allocates at most 300 bytes.
+	 * Allows the decoder to allocate 400 bytes per input byte. This is enough because an
+	 * input byte encodes at most one value, and decoding a value allocates at most 300
+	 * bytes.
 	 */
 	private static final ParserCost COST = new ParserCost(TermFuzzTests.class, 400);
 
 	/**
-	 * Additional allocation allowance for a compressed term, counted in input bytes. It
-	 * covers twice the maximum inflated size, plus the maximum number of values.
+	 * A compressed term may allocate more memory than its size suggests, so {@link #COST}
+	 * treats the input as longer by this many bytes. The extra memory covers twice the
+	 * maximum decompressed size, plus the maximum number of decoded values.
 	 */
 	private static final long INFLATED = 2L * LIMITS.bytes() / 400 + LIMITS.elements();
 

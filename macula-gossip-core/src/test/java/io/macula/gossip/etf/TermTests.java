@@ -43,7 +43,7 @@ class TermTests {
 	}
 
 	@Test
-	void numbersShouldConvertBackAsLongOrDouble() {
+	void javaNumbersShouldBecomeLongOrDoubleAfterARoundTrip() {
 		assertThat(Term.of((byte) -1).toJava()).isEqualTo(-1L);
 		assertThat(Term.of((short) 300).toJava()).isEqualTo(300L);
 		assertThat(Term.of(5).toJava()).isEqualTo(5L);
@@ -52,7 +52,7 @@ class TermTests {
 	}
 
 	@Test
-	void whenBytesAreUtf8ShouldConvertBackAsString() {
+	void utf8ByteArrayShouldBecomeAStringAfterARoundTrip() {
 		assertThat(Term.of("text".getBytes(StandardCharsets.UTF_8)).toJava()).isEqualTo("text");
 	}
 

@@ -16,7 +16,7 @@ class TupleTermTests {
 	private static final AtomTerm OK = AtomTerm.of("ok");
 
 	@Test
-	void whenValuesAreEqualShouldBeEqual() {
+	void tuplesWithEqualElementsShouldBeEqual() {
 		TupleTerm term = TupleTerm.of(OK, IntegerTerm.of(1));
 		assertThat(term).isEqualTo(new TupleTerm(List.of(OK, IntegerTerm.of(1))))
 			.hasSameHashCodeAs(new TupleTerm(List.of(OK, IntegerTerm.of(1))));
@@ -27,7 +27,7 @@ class TupleTermTests {
 	}
 
 	@Test
-	void whenSourceListIsModifiedShouldNotChange() {
+	void modifyingTheSourceListShouldNotChangeTheTuple() {
 		List<Term> elements = new ArrayList<>(List.of(OK));
 		TupleTerm term = new TupleTerm(elements);
 		elements.clear();
