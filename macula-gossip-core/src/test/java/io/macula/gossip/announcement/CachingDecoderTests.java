@@ -43,13 +43,13 @@ class CachingDecoderTests {
 	}
 
 	@Test
-	void whenFullShouldClearCache() {
+	void whenCacheIsFullShouldDiscardAllEntries() {
 		List.of("a@b", "b@b", "c@b", "d@b", "a@b", "d@b").forEach(this::decode);
 		assertThat(this.decoded).containsExactly("a@b", "b@b", "c@b", "d@b", "a@b");
 	}
 
 	@Test
-	void whenVariantsOfOneAnnouncementArriveShouldNotEvictOtherNodes() {
+	void whenOneNodeSendsManyDifferentAnnouncementsShouldKeepOtherNodesCached() {
 		List<byte[]> verified = new ArrayList<>();
 		Secret secret = Secret.of("secret");
 		MaculaDecoder delegate = new MaculaDecoder(List.of(secret));
@@ -74,7 +74,7 @@ class CachingDecoderTests {
 		}
 		assertThat(varied).isGreaterThan(3);
 		signed.decode(other, other.length);
-		assertThat(verified).as("the other node's announcement is still cached").hasSize(2 + varied);
+		assertThat(verified).as("many announcements from one node do not evict a second node's cached announcement").hasSize(2 + varied);
 		signed.decode(first, first.length);
 		assertThat(verified).as("only a node's latest announcement is cached").hasSize(3 + varied);
 	}

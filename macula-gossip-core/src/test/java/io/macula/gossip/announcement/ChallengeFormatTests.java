@@ -28,7 +28,7 @@ class ChallengeFormatTests {
 	private final ChallengeFormat format = new ChallengeFormat(List.of(this.key));
 
 	@Test
-	void whenNodeUsesTlsResponseShouldCarrySignedTlsFlagIfChallengerSupportsIt() {
+	void responseShouldIncludeASignedTlsFlagOnlyIfTheChallengerSupportsTheFlag() {
 		Decoded.Challenge challenge = (Decoded.Challenge) decode(this.format,
 				this.format.challenge(NODE, ChallengeFormat.newNonce(), 0));
 		byte[] response = this.format.response(challenge, 4711, 17, true);
@@ -72,7 +72,7 @@ class ChallengeFormatTests {
 	}
 
 	@Test
-	void responseShouldBeNoLongerThanChallengeAndSafeForLegacyNodes() {
+	void challengeAndResponseShouldHaveTheSameSizeAndBeHarmlessToBeamNodes() {
 		for (NodeName name : List.of(NODE, NodeName.of("-+@h"), NodeName.of("\u00e9@h"),
 				NodeName.of("\ud83d\ude00".repeat(253) + "@h"))) {
 			byte[] challenge = this.format.challenge(name, NONCE, 0);
@@ -88,7 +88,7 @@ class ChallengeFormatTests {
 	}
 
 	@Test
-	void shouldUseMinimalPaddingForAnyNameLength() {
+	void responseShouldBePaddedToTheNextMultipleOf16Bytes() {
 		for (int length = 1; length <= 20; length++) {
 			NodeName name = NodeName.of("n".repeat(length) + "@h");
 			byte[] challenge = this.format.challenge(name, NONCE, 0);
@@ -102,7 +102,7 @@ class ChallengeFormatTests {
 	}
 
 	@Test
-	void responseShouldUseKeyOfItsChallenge() {
+	void responseShouldBeSignedWithTheSameKeyAsTheChallenge() {
 		Secret old = ChallengeFormat.key("", "old");
 		ChallengeFormat rotating = new ChallengeFormat(List.of(this.key, old));
 		ChallengeFormat before = new ChallengeFormat(List.of(old));
@@ -115,7 +115,7 @@ class ChallengeFormatTests {
 	}
 
 	@Test
-	void keyShouldDependOnSecretAndCookieSeparately() {
+	void whenSecretOrCookieDiffersShouldRejectChallengeAsForged() {
 		for (Secret other : List.of(ChallengeFormat.key("secret", "another"), ChallengeFormat.key("another", "cookie"),
 				ChallengeFormat.key("secretcookie", ""), ChallengeFormat.key("", "secretcookie"),
 				Secret.of("secret"))) {
@@ -144,7 +144,7 @@ class ChallengeFormatTests {
 	}
 
 	@Test
-	void whenAuthenticatedContentIsInvalidShouldBeMalformed() {
+	void whenChallengeOrResponseHasInvalidFieldsShouldRejectItAsMalformed() {
 		assertThat(decode(this.format, bytes("MACULA_ASK:"))).isEqualTo(Decoded.Refusal.MALFORMED);
 		assertThat(decode(this.format, bytes("MACULA_ASK:" + NONCE_DIGITS + "+" + "0".repeat(64))))
 			.as("a challenge without a node name is malformed")
@@ -161,7 +161,7 @@ class ChallengeFormatTests {
 	}
 
 	@Test
-	void whenDatagramIsForeignOrRandomShouldIgnoreItWithoutThrowing() {
+	void whenDatagramHasAnotherFormatOrRandomContentShouldDiscardItWithoutThrowing() {
 		ChallengeFormat.Decoder decoder = this.format.newDecoder();
 		assertThat(decode(this.format, bytes("MACULA_GOSSIP:a@h"))).isNull();
 		assertThat(decoder.decode(new byte[0], 0)).isNull();

@@ -64,7 +64,8 @@ class ChallengeFuzzTests {
 	}
 
 	/**
-	 * Append a valid MAC, so that the fuzzer can reach the code behind the MAC check.
+	 * Append a valid MAC, so that fuzzed input also reaches the code that runs after MAC
+	 * verification.
 	 */
 	private static byte[] signed(byte[] content) {
 		String digits = HexFormat.of().withUpperCase().formatHex(KEY.sign(content));

@@ -25,7 +25,8 @@ class LibclusterAnnouncementFuzzTests {
 	private final AnnouncementDecoder open = OPEN.newDecoder();
 
 	/**
-	 * A decoder without a cache, so that repeated measurements do the same work.
+	 * The decoder whose memory allocation is measured. It has no cache, because a cache
+	 * hit would hide the cost of decoding when a measurement is repeated.
 	 */
 	private final AnnouncementDecoder openUncached = new LibclusterDecoder(List.of());
 
@@ -36,7 +37,8 @@ class LibclusterAnnouncementFuzzTests {
 	@FuzzTest(maxExecutions = 1_000_000, maxDuration = "")
 	void anyDatagramShouldDecodeWithoutThrowing(byte[] bytes) {
 		byte[] datagram = Arrays.copyOf(bytes, Math.min(bytes.length, AnnouncementFormat.MAX_BYTES));
-		// Encrypt the input, so that the fuzzer can reach the code behind decryption
+		// Encrypt the fuzzed input, so that it also reaches the code that runs after
+		// decryption
 		byte[] encrypted = this.cipher.encrypt(datagram, new byte[16]);
 		COST.of(datagram, 0, () -> this.openUncached.decode(datagram, datagram.length),
 				() -> this.keyed.decode(datagram, datagram.length),

@@ -34,7 +34,7 @@ class LibclusterFormatTests {
 
 	@ParameterizedTest
 	@MethodSource("vectors")
-	void whenEncodingShouldMatchLibclusterVectors(Vector vector) {
+	void encodedAnnouncementsShouldMatchLibclusterTestVectors(Vector vector) {
 		byte[] built = this.open.announcement(vector.node());
 		if (vector.secret() != null) {
 			byte[] start = Arrays.copyOf(vector.datagram(), 16);
@@ -45,7 +45,7 @@ class LibclusterFormatTests {
 
 	@ParameterizedTest
 	@MethodSource("vectors")
-	void whenDecodingLibclusterVectorsShouldFindTheName(Vector vector) {
+	void shouldDecodeTheNodeNameFromLibclusterTestVectors(Vector vector) {
 		LibclusterFormat format = (vector.secret() != null) ? format(vector.secret()) : this.open;
 		assertThat(decode(format, vector.datagram())).isEqualTo(new Decoded.Announcement(vector.node(), 0));
 	}
@@ -69,14 +69,14 @@ class LibclusterFormatTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "a@b", "zażółć@host", "é@h",
 			"aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażażaż@h" })
-	void namesShouldRoundTrip(String name) {
+	void nodeNamesShouldSurviveEncodingAndDecoding(String name) {
 		Decoded expected = new Decoded.Announcement(NodeName.of(name), 0);
 		assertThat(decode(this.open, this.open.announcement(NodeName.of(name)))).isEqualTo(expected);
 		assertThat(decode(this.encrypted, this.encrypted.announcement(NodeName.of(name)))).isEqualTo(expected);
 	}
 
 	@Test
-	void whenNameLengthNeedsTwoBytesShouldRoundTrip() {
+	void nodeNamesOfAround255BytesShouldSurviveEncodingAndDecoding() {
 		for (int length = 80; length < 90; length++) {
 			for (String end : List.of("@h", "@hh", "@hhh")) {
 				NodeName name = NodeName.of("\u20ac".repeat(length) + end);
@@ -87,7 +87,7 @@ class LibclusterFormatTests {
 	}
 
 	@Test
-	void whenTruncatedAnywhereShouldBeMalformed() {
+	void whenAnnouncementIsTruncatedShouldRejectItAsMalformed() {
 		for (byte[] whole : List.of(this.open.announcement(NODE),
 				bytes("heartbeat::", 131, 116, 0, 0, 0, 1, 119, 4, 'n', 'o', 'd', 'e', 119, 3, 'a', '@', 'b'))) {
 			for (int length = "heartbeat::".length(); length < whole.length; length++) {
@@ -117,7 +117,7 @@ class LibclusterFormatTests {
 	}
 
 	@Test
-	void shouldHaveNoLeaveMessage() {
+	void libclusterFormatShouldNotSupportLeaveMessages() {
 		assertThat(this.open.leave(NODE, 1)).isNull();
 	}
 
@@ -129,7 +129,7 @@ class LibclusterFormatTests {
 	}
 
 	@Test
-	void whenTermIsNotAValidNodeMapShouldBeMalformed() {
+	void whenPayloadIsNotAMapWithOneValidNodeNameShouldRejectItAsMalformed() {
 		assertMalformed(131, 116, 0, 0, 0, 0);
 		assertMalformed(131, 116, 0, 0, 0, 2, 119, 4, 'n', 'o', 'd', 'e', 119, 3, 'a', '@', 'b');
 		assertMalformed(131, 116, 0, 0, 0, 1, 119, 4, 'n', 'o', 'd', 'x', 119, 3, 'a', '@', 'b');
@@ -144,7 +144,7 @@ class LibclusterFormatTests {
 	}
 
 	@Test
-	void decoderShouldNeverThrow() {
+	void decoderShouldNotThrowOnRandomOrCorruptedDatagrams() {
 		Random random = new Random(Seed.of(getClass()));
 		List<AnnouncementDecoder> decoders = List.of(this.open.newDecoder(), this.encrypted.newDecoder());
 		List<byte[]> valid = List.of(this.open.announcement(NODE), this.encrypted.announcement(NODE));

@@ -34,7 +34,8 @@ class MaculaAnnouncementFuzzTests {
 	private final AnnouncementDecoder keyed = KEYED.newDecoder();
 
 	/**
-	 * Decoders without a cache, so that repeated measurements do the same work.
+	 * The decoders whose memory allocation is measured. They have no cache, because a
+	 * cache hit would hide the cost of decoding when a measurement is repeated.
 	 */
 	private final AnnouncementDecoder openUncached = new MaculaDecoder(List.of());
 
@@ -71,8 +72,8 @@ class MaculaAnnouncementFuzzTests {
 	}
 
 	/**
-	 * Append a valid signature, so that the fuzzer can reach the code behind the
-	 * signature check.
+	 * Append a valid signature, so that fuzzed input also reaches the code that runs
+	 * after signature verification.
 	 */
 	private static byte[] signed(byte[] content, byte separator) {
 		String digits = HexFormat.of().withUpperCase().formatHex(SECRET.sign(content));

@@ -34,13 +34,13 @@ class MaculaFormatTests {
 
 	@ParameterizedTest
 	@MethodSource("vectors")
-	void whenEncodingShouldMatchMaculaVectors(Vector vector) {
+	void encodedAnnouncementsShouldMatchMaculaTestVectors(Vector vector) {
 		assertThat(vector.format().announcement(vector.node())).isEqualTo(vector.datagram());
 	}
 
 	@ParameterizedTest
 	@MethodSource("vectors")
-	void whenDecodingMaculaVectorsShouldFindTheName(Vector vector) {
+	void shouldDecodeTheNodeNameFromMaculaTestVectors(Vector vector) {
 		Decoded expected = new Decoded.Announcement(vector.node(), 0);
 		assertThat(decode(vector.format(), vector.datagram())).isEqualTo(expected);
 		assertThat(decode(this.open, vector.datagram())).isEqualTo(expected);
@@ -97,14 +97,14 @@ class MaculaFormatTests {
 			boolean onlyTheCaseOfADigit = new String(changed, StandardCharsets.ISO_8859_1).equalsIgnoreCase(
 					new String(datagram, StandardCharsets.ISO_8859_1)) && bit / 8 > NODE.value().length() + 14;
 			assertThat(decode(this.signed, changed).equals(accepted))
-				.as("with bit %d flipped, the datagram is accepted only if just a hex digit's case changed", bit)
+				.as("flipping bit %d invalidates the datagram, unless it only changes the letter case of the signature", bit)
 				.isEqualTo(onlyTheCaseOfADigit);
 		}
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "|", "MACULA_GOSSIP", "heartbeat::x", "macula_gossip:a@b", "MACULA_FAREWELL" })
-	void whenPrefixIsUnknownShouldRefuseDatagramAsForeign(String text) {
+	void whenPrefixIsUnknownShouldRejectDatagramAsBelongingToAnotherProtocol(String text) {
 		assertThat(decode(this.open, bytes(text))).isEqualTo(Decoded.Refusal.FOREIGN);
 		assertThat(decode(this.signed, bytes(text))).isEqualTo(Decoded.Refusal.FOREIGN);
 	}
@@ -114,12 +114,12 @@ class MaculaFormatTests {
 			"MACULA_GOSSIP:a b@c", "MACULA_GOSSIP:a\n@c", "MACULA_FAREWELL:", "MACULA_FAREWELL:a@b",
 			"MACULA_FAREWELL:a@b#", "MACULA_FAREWELL:a@b#x", "MACULA_FAREWELL:a@b#-1", "MACULA_FAREWELL:ab#1",
 			"MACULA_FAREWELL:a@b#1234567890123456789" })
-	void whenNameOrTimestampIsInvalidShouldBeMalformed(String text) {
+	void whenNameOrTimestampIsInvalidShouldRejectDatagramAsMalformed(String text) {
 		assertThat(decode(this.open, bytes(text))).isEqualTo(Decoded.Refusal.MALFORMED);
 	}
 
 	@Test
-	void whenNameIsNotUtf8ShouldBeMalformed() {
+	void whenNameIsNotUtf8ShouldRejectDatagramAsMalformed() {
 		byte[] datagram = this.open.announcement(NODE);
 		datagram[15] = (byte) 0xC3;
 		assertThat(decode(this.open, datagram)).isEqualTo(Decoded.Refusal.MALFORMED);
@@ -158,7 +158,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void whenSignatureIsTruncatedOrNotHexShouldRejectItDespiteCachedOriginal() {
+	void whenSignatureIsCorruptedShouldRejectAnnouncementEvenIfAValidCopyIsCached() {
 		byte[] datagram = this.signed.announcement(NODE);
 		AnnouncementDecoder decoder = this.signed.newDecoder();
 		decoder.decode(datagram, datagram.length);
@@ -178,7 +178,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void whenNameResemblesSignatureSuffixShouldDecodeLeaveMessage() {
+	void whenNodeNameContainsAHashSignShouldNotMistakeTheRestOfALeaveMessageForASignature() {
 		NodeName name = NodeName.of("a#" + "b".repeat(47) + "@hh");
 		byte[] leaveMessage = this.open.leave(name, 1_790_000_000_123L);
 		assertThat(leaveMessage[leaveMessage.length - 65]).isEqualTo((byte) '#');
@@ -186,7 +186,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void leaveMessagesShouldContainNoSeparatorThatCrashesMacula() {
+	void leaveMessagesShouldNotContainThePipeCharacterThatCrashesErlangNodes() {
 		assertThat(this.signed.leave(NODE, System.currentTimeMillis())).doesNotContain((byte) '|');
 		assertThat(this.open.leave(NODE, System.currentTimeMillis())).doesNotContain((byte) '|');
 	}
@@ -204,7 +204,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void decoderShouldNeverThrow() {
+	void decoderShouldNotThrowOnRandomOrCorruptedDatagrams() {
 		Random random = new Random(Seed.of(getClass()));
 		List<AnnouncementDecoder> decoders = List.of(this.open.newDecoder(), this.signed.newDecoder());
 		List<byte[]> valid = List.of(this.open.announcement(NODE), this.signed.announcement(NODE),
