@@ -132,7 +132,7 @@ class MessageCodecTests {
 
 	@ParameterizedTest
 	@MethodSource("mismatches")
-	void whenValueDoesNotFitTypeShouldBeUnreadable(Object sent, Type type, String reason) {
+	void whenValueCannotBeConvertedToRequestedTypeShouldThrowUnreadableMessageException(Object sent, Type type, String reason) {
 		assertThatExceptionOfType(UnreadableMessageException.class)
 			.isThrownBy(() -> this.codec.read(this.codec.write(sent, true), type))
 			.withMessageContaining(reason);
@@ -197,7 +197,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void whenSetHasTooManyUnsortableKeysShouldRefuseItOnWriteAndRead() {
+	void whenSetHasOver1000ElementsOfMixedTypesShouldRejectItOnWriteAndRead() {
 		Set<Object> mixed = IntStream.rangeClosed(0, 1000)
 			.mapToObj((i) -> (i % 2 == 0) ? (Object) i : String.valueOf(i))
 			.collect(Collectors.toSet());
@@ -216,7 +216,7 @@ class MessageCodecTests {
 
 	@Test
 	@Timeout(20)
-	void hugeNumberShouldBeRefusedBeforeConversion() {
+	void whenHugeIntegerIsReadAsAnotherTypeShouldFailQuickly() {
 		Object huge = BigInteger.ONE.shiftLeft(100_000_000);
 		for (boolean typed : new boolean[] { true, false }) {
 			for (Object value : List.of(huge, List.of(huge), Map.of("a", huge))) {
@@ -247,7 +247,7 @@ class MessageCodecTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "UTF-16", "UTF-16BE", "UTF-16LE", "UTF-32BE", "UTF-32LE" })
-	void whenJsonIsNotUtf8ShouldBeUnreadable(String charset) {
+	void whenJsonIsNotUtf8ShouldThrowUnreadableMessageException(String charset) {
 		byte[] json = "[\"\u2200\",{},{}]".getBytes(Charset.forName(charset));
 		Term message = TupleTerm.of(AtomTerm.of("$java"), BinaryTerm.ofUtf8("j"), BinaryTerm.of(json));
 		assertThatExceptionOfType(UnreadableMessageException.class)
@@ -280,7 +280,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void whenJsonWritingFailsShouldNameTheClass() {
+	void whenJsonSerializationFailsErrorShouldNameTheClassOfTheValue() {
 		List<Object> cycle = new ArrayList<>();
 		Holder inCycle = new Holder(cycle);
 		cycle.add(inCycle);
@@ -293,7 +293,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void whenConverterIsMissingJsonShouldBeUnreadable() {
+	void readingJsonWithoutAConverterShouldThrowUnreadableMessageException() {
 		Term message = this.codec.write(new Quote("ACME"), true);
 		assertThatExceptionOfType(UnreadableMessageException.class)
 			.isThrownBy(() -> this.withoutJson.read(message, Quote.class))
@@ -301,7 +301,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void whenPeerIsBeamNodeShouldWritePlainTermsAndRecordsAsMaps() {
+	void whenPeerIsBeamNodeShouldWritePlainErlangTermsWithoutJavaTypeInformation() {
 		assertThat(this.codec.write(List.of(1, "a", new byte[] { 65 }, Map.of("k", true)), false))
 			.hasToString("[1,<<\"a\">>,<<\"A\">>,#{<<\"k\">> => true}]");
 		assertThat(this.codec.write(List.of(new Quote("ACME")), false))

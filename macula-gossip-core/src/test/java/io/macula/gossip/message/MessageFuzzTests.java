@@ -20,9 +20,10 @@ import io.macula.gossip.testing.ParserCost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Fuzz tests for {@link MessageCodec}. Every message, with any type codes, must be read
- * as the requested type or cause an {@link UnreadableMessageException}. A typed value
- * that needs no JSON must survive a round trip.
+ * Fuzz tests for {@link MessageCodec}. Reading any message must either return the
+ * requested type or throw an {@link UnreadableMessageException}. If a message carries
+ * Java type information and contains no JSON, its value must also survive being written
+ * and read again.
  */
 class MessageFuzzTests {
 

@@ -25,10 +25,11 @@ class MessageSizeTests {
 	private final MessageCodec codec = new MessageCodec(null);
 
 	/**
-	 * The receiver would drop an oversized message without notifying the sender.
+	 * The sender must enforce the limit, because the receiver would drop an oversized
+	 * message without notifying the sender.
 	 */
 	@Test
-	void whenValuesExceedReadLimitShouldRefuseAtSender() throws Exception {
+	void whenMessageHasMoreValuesThanTheReceiverAcceptsShouldRefuseToWriteIt() throws Exception {
 		List<Integer> largestAllowed = Collections.nCopies(TypedWriter.MAX_VALUES - 2, 1);
 		Term call = TupleTerm.of(AtomTerm.of("$gen_call"), ListTerm.EMPTY, this.codec.write(largestAllowed, true));
 		assertThat(new TermDecoder(TermLimits.DEFAULTS).decode(TermEncoder.encode(call))).isEqualTo(call);

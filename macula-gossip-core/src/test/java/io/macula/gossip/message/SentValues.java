@@ -43,7 +43,8 @@ public final class SentValues {
 		Arbitrary<Object> inner = Arbitraries.lazy(() -> nested(depth - 1));
 		Arbitrary<Object> lists = inner.list().ofMaxSize(5).map(Object.class::cast);
 		Arbitrary<Object> sets = keys().set().ofMaxSize(5).map(Object.class::cast);
-		// The codec refuses keys that encode to the same term, such as 1 and 1L
+		// Generate only maps whose keys encode to distinct terms, because the codec
+		// rejects a map that has both 1 and 1L as keys, for example
 		Arbitrary<Object> maps = Arbitraries.maps(keys(), inner)
 			.uniqueKeys((key) -> Kind.of(key).write(key))
 			.ofMaxSize(5)
