@@ -14,7 +14,7 @@ class LogThrottleTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 0, -5, Long.MAX_VALUE - 5 })
-	void whenTheBurstIsUsedShouldAllowOneLinePerInterval(long start) {
+	void afterTheInitialBurstShouldAllowOneLogMessagePerInterval(long start) {
 		LogThrottle throttle = new LogThrottle(2, Duration.ofNanos(10), start);
 		assertThat(throttle.acquire(start)).isEmpty();
 		assertThat(throttle.allows(start)).isTrue();

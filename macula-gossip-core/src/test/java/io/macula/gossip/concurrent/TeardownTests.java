@@ -16,7 +16,7 @@ class TeardownTests {
 	private final List<String> steps = new ArrayList<>();
 
 	@Test
-	void whenStepsThrowShouldStillRunAllInOrder() {
+	void whenSomeStepsThrowShouldStillRunAllStepsInOrder() {
 		IllegalStateException first = new IllegalStateException("first");
 		NoClassDefFoundError second = new NoClassDefFoundError("second");
 		assertThatExceptionOfType(IllegalStateException.class)
@@ -27,7 +27,7 @@ class TeardownTests {
 	}
 
 	@Test
-	void whenCleanUpFailsShouldAddSuppressedException() {
+	void whenCleanUpThrowsShouldAddSuppressedExceptionToTheOriginalFailure() {
 		IllegalStateException failure = new IllegalStateException("cannot start");
 		IllegalStateException another = new IllegalStateException("cannot stop");
 		Teardown.after(failure, step("a", another), step("b", null));
