@@ -8,28 +8,29 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link JoinWindow}, with an interval of one second.
+ * Tests for {@link JoinWindow}, the period after start-up in which a node may not have
+ * found the other nodes yet. The announcement interval is one second.
  */
 class JoinWindowTests {
 
 	@Test
-	void whenNothingIsPendingShouldCloseAfterTwoIntervals() {
+	void whenNoNodeIsConnectingJoinWindowShouldCloseAfterTwoIntervals() {
 		assertThat(closesAt(0, 0)).isEqualTo(2);
 	}
 
 	@Test
-	void whenNodesAreConnectingShouldStayOpenForAtMostEightIntervals() {
+	void whileNodesAreConnectingJoinWindowShouldStayOpenForAtMostEightIntervals() {
 		assertThat(closesAt(0, 5)).isEqualTo(5);
 		assertThat(closesAt(0, 100)).isEqualTo(8);
 	}
 
 	@Test
-	void whenWaitForPeersEndsShouldStayOpenForTwoMoreIntervals() {
+	void whenPeersRespondLateJoinWindowShouldStayOpenForTwoMoreIntervals() {
 		assertThat(closesAt(31, 0)).isEqualTo(32);
 	}
 
 	@Test
-	void whenPeersNeverRespondShouldCloseAfterTheTimeout() {
+	void whenPeersNeverRespondJoinWindowShouldCloseAfterThePeerTimeout() {
 		assertThat(closesAt(1000, 0)).isEqualTo(61);
 	}
 

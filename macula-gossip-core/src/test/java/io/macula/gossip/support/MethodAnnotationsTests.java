@@ -19,7 +19,7 @@ import static org.mockito.Mockito.mockStatic;
 class MethodAnnotationsTests {
 
 	@Test
-	void shouldFindInheritedMetaAnnotationOnlyWherePresent() {
+	void shouldFindAMetaAnnotationOnAnInheritedMethod() {
 		assertThat(MethodAnnotations.isPresent(Child.class, EventListener.class)).isTrue();
 		assertThat(MethodAnnotations.isPresent(Child.class, Test.class)).isFalse();
 		assertThat(MethodAnnotations.isPresent(getClass(), EventListener.class)).isFalse();
