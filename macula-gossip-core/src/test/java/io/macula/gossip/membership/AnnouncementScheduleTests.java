@@ -29,14 +29,14 @@ class AnnouncementScheduleTests {
 	}
 
 	@Test
-	void whenNodeIsNewShouldAnnounceWithinTenMillis() {
+	void whenNewNodeIsDiscoveredShouldReplyWithAnAnnouncementWithinTenMillis() {
 		this.schedule.announced(0);
 		this.schedule.replyToNewcomer(1, millis(700));
 		assertThat(this.schedule.nextAt()).isBetween(millis(700), millis(710));
 	}
 
 	@Test
-	void whenNodeIsBeingDialledShouldAnnounceAfter375Millis() {
+	void whenNewNodeIsAlreadyBeingDialledShouldDelayTheReplyBy375Millis() {
 		this.schedule.announced(0);
 		this.schedule.replyToDialledNewcomer(1, millis(700));
 		assertThat(this.schedule.nextAt()).isBetween(millis(1075), millis(1085));
@@ -46,14 +46,14 @@ class AnnouncementScheduleTests {
 	}
 
 	@Test
-	void whenNodeJoinsShouldNotDelayDueAnnouncement() {
+	void replyToANewNodeShouldNotPostponeTheRegularAnnouncement() {
 		this.schedule.announced(0);
 		this.schedule.replyToNewcomer(1, millis(1499));
 		assertThat(this.schedule.nextAt()).isLessThanOrEqualTo(millis(1500));
 	}
 
 	@Test
-	void whenRequestedShouldAnnounceNowUnlessAlreadyDue() {
+	void announceAtOnceShouldMakeTheNextAnnouncementDueNoLaterThanNow() {
 		this.schedule.announced(0);
 		this.schedule.announceAtOnce(millis(3));
 		assertThat(this.schedule.nextAt()).isEqualTo(millis(3));

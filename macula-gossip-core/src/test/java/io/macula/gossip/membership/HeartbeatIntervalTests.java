@@ -39,7 +39,7 @@ class HeartbeatIntervalTests {
 			(effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 
 	@Test
-	void whenNodeHasLongerIntervalShouldLearnAndReportItOnce() {
+	void whenPeerHasALongerAnnouncementIntervalShouldReportThatIntervalOnce() {
 		for (long now = 0; now <= 120_000; now += 500) {
 			if (now % 6000 == 0) {
 				receiveAnnouncement(A, now);
@@ -57,7 +57,7 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void whenNodeHasLongerIntervalShouldSuspectItLater() {
+	void whenPeerHasALongerAnnouncementIntervalShouldWaitLongerBeforeSuspectingThePeer() {
 		for (long now = 0; now <= 60_000; now += 500) {
 			if (now % 6000 == 0) {
 				receiveAnnouncement(A, now);
@@ -71,7 +71,7 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void whenSixGapsInARowAreLongShouldUseShortestAsNodeInterval() {
+	void afterSixLongGapsBetweenAnnouncementsShouldTakeTheShortestGapAsThePeersInterval() {
 		long now = 0;
 		receiveAnnouncement(A, now);
 		for (int seconds : new int[] { 6, 5, 7, 6, 7 }) {
@@ -85,7 +85,7 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void whenNodeAdoptsOurIntervalShouldForgetLearnedInterval() {
+	void whenSlowPeerReturnsToTheNormalAnnouncementIntervalShouldForgetItsLongerInterval() {
 		long now = announceEvery(6000, 0, 8);
 		assertThat(this.membership.view().announcesEvery(A)).isEqualTo(Duration.ofSeconds(6));
 		now = announceEvery(1500, now, 2);
@@ -95,13 +95,13 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void shouldExtendTimeoutForSlowerNodeButNotForLateOne() {
+	void shouldExtendTimeoutOnlyIfPeersAnnouncementIntervalIsSignificantlyLonger() {
 		assertThat(silenceUntilDown(1800)).isEqualTo(4800);
 		assertThat(silenceUntilDown(2500)).isEqualTo(8000);
 	}
 
 	@Test
-	void whenTimeoutsAlreadyCoverIntervalShouldNotReportSlowerNode() {
+	void whenConfiguredTimeoutsAllowForPeersLongerIntervalShouldNotReportThePeerAsSlow() {
 		List<String> tolerantEffects = new ArrayList<>();
 		Membership tolerant = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL,
@@ -115,7 +115,7 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void whenOneAnnouncementIsLostShouldNotLearnLongerInterval() {
+	void whenOneAnnouncementIsLostShouldNotAssumeALongerAnnouncementInterval() {
 		for (long now = 0; now <= 15_000; now += 1500) {
 			if (now != 6000) {
 				receiveAnnouncement(A, now);
@@ -128,7 +128,7 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void whenIntervalIsVeryLongShouldStillDetectSilence() {
+	void whenPeerAnnouncesOnlyOnceAMinuteShouldMarkItDownBetweenAnnouncements() {
 		for (int i = 0; i < 10; i++) {
 			receiveAnnouncement(A, 60_000 * i);
 			tickEvery500(60_000 * i, 60_000 * i + 59_500);

@@ -43,7 +43,7 @@ class LeaveMessageTests {
 			(effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 
 	@Test
-	void whenNodeLeavesShouldBeDownAndForgottenAtOnce() {
+	void whenNodeLeavesShouldReportItDownAndRemoveItImmediately() {
 		receiveAnnouncement(A, 0);
 		assertThat(receiveLeave(A, WALL_CLOCK, WALL_CLOCK, 100)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host", "down a@host LEFT");
@@ -51,7 +51,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void whenThereIsNoSecretShouldRejectLeaveFromSecondAnnouncingAddress() {
+	void whenThereIsNoSecretShouldRejectLeaveMessageFromASecondHostUsingTheSameNodeName() {
 		Membership open = new Membership(SETTINGS.withSourceQuota(), new Random(1),
 				(effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 		InetSocketAddress otherSource = new InetSocketAddress(OTHER_ADDRESS, PORT);
@@ -64,7 +64,7 @@ class LeaveMessageTests {
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host");
 		open.announcementReceived(A, otherSource, 0, nanos(18_000));
 		assertThat(open.leaveReceived(A, OTHER_ADDRESS, WALL_CLOCK + 20_000, WALL_CLOCK + 20_000, nanos(18_100)))
-			.as("a leave message from the new address is accepted once the old address is silent")
+			.as("a leave message from the new address is accepted once the node has stopped announcing from its old address")
 			.isEqualTo(AnnouncementOutcome.KNOWN);
 	}
 
@@ -91,7 +91,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void whenFutureDatedLeaveIsReplayedAMinuteLaterShouldIgnoreIt() {
+	void whenLeaveMessageWithAFutureTimestampIsReplayedAMinuteLaterShouldIgnoreIt() {
 		receiveAnnouncement(A, 10_000);
 		receiveLeave(A, WALL_CLOCK + 30_000, WALL_CLOCK, 10_000);
 		receiveAnnouncement(A, 69_000);
@@ -101,7 +101,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void whenPreviousLeaveHasExpiredShouldAcceptLeaveWithEarlierTimestamp() {
+	void whenPreviousLeaveMessageHasExpiredShouldAcceptANewOneWithAnEarlierTimestamp() {
 		receiveAnnouncement(A, 0);
 		receiveLeave(A, WALL_CLOCK, WALL_CLOCK, 0);
 		receiveAnnouncement(A, 61_000);
@@ -112,7 +112,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void shouldRememberAtMostMaxNodesLeaveMessages() {
+	void numberOfRememberedLeaveMessagesShouldNotExceedTheNodeLimit() {
 		NodeName b = NodeName.of("b@host");
 		NodeName c = NodeName.of("c@host");
 		receiveAnnouncement(A, 0);
@@ -122,13 +122,13 @@ class LeaveMessageTests {
 		assertThat(receiveAnnouncement(A, 2)).isEqualTo(AnnouncementOutcome.LEFT);
 		receiveAnnouncement(c, 2);
 		receiveLeave(c, WALL_CLOCK, WALL_CLOCK, 2);
-		assertThat(receiveAnnouncement(A, 3)).as("the oldest leave message is forgotten")
+		assertThat(receiveAnnouncement(A, 3)).as("the node that left first can rejoin at once, because only the two latest leave messages are remembered")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(receiveAnnouncement(b, 3)).isEqualTo(AnnouncementOutcome.LEFT);
 	}
 
 	@Test
-	void whenEarlierFutureDatedLeaveIsReplayedShouldIgnoreIt() {
+	void whenTheFirstOfTwoLeaveMessagesWithFutureTimestampsIsReplayedShouldIgnoreIt() {
 		receiveAnnouncement(A, 0);
 		receiveLeave(A, WALL_CLOCK + 29_000, WALL_CLOCK, 0);
 		receiveAnnouncement(A, 1000);
@@ -139,7 +139,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void whenUnknownNodeLeavesShouldKeepNoState() {
+	void whenLeaveMessageNamesAnUnknownNodeShouldNotRememberTheMessage() {
 		for (int i = 0; i < 100; i++) {
 			assertThat(receiveLeave(NodeName.of("n" + i + "@host"), WALL_CLOCK, WALL_CLOCK, 0))
 				.isEqualTo(AnnouncementOutcome.KNOWN);
@@ -152,7 +152,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void whenManyNodesLeaveShouldStillHonourNextLeave() {
+	void whenManyNodesHaveLeftShouldStillAcceptTheNextLeaveMessage() {
 		for (int i = 0; i < 100; i++) {
 			NodeName name = NodeName.of("n" + i + "@host");
 			receiveAnnouncement(name, i);
@@ -164,7 +164,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void whenLeaveComesFromAnotherAddressShouldRejectItAndAcceptGenuineOne() {
+	void shouldAcceptLeaveMessageOnlyFromTheNodesOwnAddress() {
 		receiveAnnouncement(A, 0);
 		assertThat(this.membership.leaveReceived(A, OTHER_ADDRESS, WALL_CLOCK + 29_000, WALL_CLOCK, nanos(1)))
 			.isEqualTo(AnnouncementOutcome.STALE);
@@ -174,7 +174,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void whenFutureDatedLeaveIsForgedShouldStillAcceptGenuineOne() {
+	void forgedLeaveMessageWithAFutureTimestampShouldNotBlockALaterGenuineLeaveMessage() {
 		receiveAnnouncement(A, 0);
 		receiveLeave(A, WALL_CLOCK + 29_000, WALL_CLOCK, 1);
 		receiveAnnouncement(A, 1500);
@@ -183,7 +183,7 @@ class LeaveMessageTests {
 			.as("a duplicate leave message is ignored, not reported as stale")
 			.isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(receiveLeave(A, WALL_CLOCK, WALL_CLOCK + 1600, 1600))
-			.as("a leave message dated no later than the arrival of the previous one is stale")
+			.as("a leave message is stale if its timestamp is at or before the time the previous leave message arrived")
 			.isEqualTo(AnnouncementOutcome.STALE);
 		assertThat(this.effects).isEmpty();
 		receiveLeave(A, WALL_CLOCK + 1700, WALL_CLOCK + 1700, 1700);
@@ -191,7 +191,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void whenNodeHasTwoInterfacesShouldAcceptLeaveOnEither() {
+	void whenNodeAnnouncesFromTwoAddressesShouldAcceptLeaveMessageFromEitherAddress() {
 		receiveAnnouncement(A, 0);
 		this.membership.announcementReceived(A, new InetSocketAddress(OTHER_ADDRESS, PORT), 0, nanos(1));
 		assertThat(this.membership.view().member(A).address()).isEqualTo(OTHER_ADDRESS);
@@ -200,7 +200,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void whenNodeMovesShouldAcceptLeaveFromOldAddressForTwoIntervals() {
+	void whenNodeChangesAddressShouldAcceptLeaveMessageFromOldAddressForTwoIntervals() {
 		InetSocketAddress otherSource = new InetSocketAddress(OTHER_ADDRESS, PORT);
 		receiveAnnouncement(A, 0);
 		this.membership.announcementReceived(A, otherSource, 0, nanos(1000));
@@ -213,14 +213,14 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void whenAnnouncementPredatesLeaveShouldNotReviveNode() {
+	void whenDelayedAnnouncementArrivesJustAfterLeaveMessageShouldNotMarkNodeUpAgain() {
 		receiveAnnouncement(A, 0);
 		receiveLeave(A, WALL_CLOCK, WALL_CLOCK, 100);
 		assertThat(receiveAnnouncement(A, 101)).isEqualTo(AnnouncementOutcome.LEFT);
 		assertThat(receiveAnnouncement(A, 800)).isEqualTo(AnnouncementOutcome.LEFT);
 		assertThat(this.effects).endsWith("down a@host LEFT");
 		assertThat(receiveAnnouncement(A, 850))
-			.as("an announcement half an interval after the leave message counts as a restart")
+			.as("an announcement that arrives half an interval after the leave message means that the node has restarted")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(this.effects).endsWith("down a@host LEFT", "discovered a@host", "up a@host");
 	}

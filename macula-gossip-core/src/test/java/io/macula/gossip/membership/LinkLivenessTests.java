@@ -19,8 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link Membership} in distribution mode. Covers probing of linked nodes,
- * resetting the back-off, and freeing entries in a full table.
+ * Tests for {@link Membership} in distribution mode. The tests cover how linked nodes are
+ * probed, when the redial back-off is reset, and which nodes are evicted from a full
+ * membership table.
  */
 @Timeout(5)
 class LinkLivenessTests {
@@ -50,13 +51,13 @@ class LinkLivenessTests {
 			.as("the first announcement after the link closed triggers a dial")
 			.containsExactly(now + 10);
 		this.membership.connectFailed(A, "refused", nanos(now + 10));
-		assertThat(dialTimesWhileAnnouncing(now + 20, now + 2000)).as("the back-off restarts from its shortest delay")
+		assertThat(dialTimesWhileAnnouncing(now + 20, now + 2000)).as("after a successful link, the redial back-off restarts from its shortest delay")
 			.singleElement()
 			.satisfies((at) -> assertThat(at - now).isBetween(750L, 1600L));
 	}
 
 	@Test
-	void whenPeerLinksFirstShouldEndDial() {
+	void whenPeerConnectsDuringAnOutgoingDialShouldTreatTheDialAsFinished() {
 		receiveAnnouncement(A, 0);
 		assertThat(this.effects).endsWith("connect a@host");
 		this.membership.linkUp(A, ADDRESS, false, false, nanos(10));
@@ -81,7 +82,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void whenNodeRespondsOnlyByDatagramShouldStayUp() {
+	void nodeThatAnswersOnlyUdpProbesShouldStayUp() {
 		this.membership.linkUp(A, ADDRESS, false, false, 0);
 		receiveAnnouncement(A, 0);
 		for (long now = 0; now < 60_000; now += 100) {
@@ -96,7 +97,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void whenAnnouncementIsMissingShouldProbeBeforeSuspecting() {
+	void whenAnnouncementIsOverdueShouldProbeTheNodeBeforeSuspectingIt() {
 		this.membership.linkUp(A, ADDRESS, false, false, 0);
 		receiveAnnouncement(A, 0);
 		tickThrough(0, 1700);
@@ -113,12 +114,13 @@ class LinkLivenessTests {
 	}
 
 	/**
-	 * TCP retransmits with exponential back-off. If the probe were sent much earlier and
-	 * lost, its retransmission would come too late.
+	 * The probe must not be sent much earlier than the suspect-after timeout. TCP
+	 * retransmits with exponential back-off, so an early probe that is lost could be
+	 * retransmitted too late to keep the node up.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "10000, 8650", "3150, 1800", "2000, 1800", "1000, 1000" })
-	void shouldProbeShortlyBeforeSuspectAfterElapses(long suspectAfter, long probed) {
+	void shouldProbeASilentNodeShortlyBeforeItWouldBeSuspected(long suspectAfter, long probed) {
 		FailureDetection limits = new FailureDetection(Duration.ofMillis(suspectAfter), Duration.ofMinutes(1),
 				Duration.ofMinutes(2), Duration.ofSeconds(2));
 		Membership configured = new Membership(new MembershipSettings(ConnectionMode.DISTRIBUTION, INTERVAL, limits, 2),
@@ -133,7 +135,7 @@ class LinkLivenessTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void whenNodeNeverAnnouncedShouldSuspectItOnlyIfItIsAJavaNode(boolean sendsMetadata) {
+	void whenLinkedNodeHasNeverAnnouncedItselfShouldSuspectItOnlyIfItIsAJavaNode(boolean sendsMetadata) {
 		this.membership.linkUp(A, ADDRESS, sendsMetadata, false, 0);
 		this.membership.metadataReceived(A, PublishedMetadata.NONE, 0);
 		tickThrough(0, 600_000);
@@ -148,7 +150,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void whenNodeAnnouncedFromItsLinkAddressShouldProbeItWhenSilent() {
+	void whenLinkedNodeStopsAnnouncingFromItsLinkAddressShouldProbeIt() {
 		receiveAnnouncement(A, 0);
 		this.membership.linkUp(A, ADDRESS, false, false, nanos(10));
 		tickThrough(10, 4000);
@@ -156,7 +158,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void whenAnnouncementComesFromAnotherAddressShouldNotCauseSuspicion() throws Exception {
+	void whenLinkedNodeHasNeverAnnouncedFromItsLinkAddressShouldNotSuspectItForSilence() throws Exception {
 		InetSocketAddress otherSource = new InetSocketAddress(InetAddress.getByName("10.0.0.66"), 45892);
 		this.membership.announcementReceived(A, otherSource, 0, 0);
 		this.membership.linkUp(A, ADDRESS, false, false, nanos(10));
@@ -195,12 +197,12 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void whenLostNodeIsForgottenShouldAdmitNewNodeToFullTable() {
+	void whenTableIsFullShouldAdmitNewNodeOnlyAfterADisconnectedNodeIsForgotten() {
 		this.membership.linkUp(A, ADDRESS, false, false, 0);
 		this.membership.linkUp(B, ADDRESS, false, false, 0);
 		assertThat(receiveAnnouncement(C, 1)).isEqualTo(AnnouncementOutcome.FULL);
 		this.membership.linkDown(A, "it closed", nanos(2));
-		assertThat(receiveAnnouncement(C, 3)).as("a newly announced node does not evict one whose link was lost")
+		assertThat(receiveAnnouncement(C, 3)).as("a newly announced node does not evict a node whose link was lost")
 			.isEqualTo(AnnouncementOutcome.FULL);
 		for (long now = 3; now < 62_000; now += 100) {
 			if (tick(now).contains("connect a@host")) {

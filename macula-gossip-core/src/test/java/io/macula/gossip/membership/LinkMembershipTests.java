@@ -42,7 +42,7 @@ class LinkMembershipTests {
 			(effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 
 	@Test
-	void whenNodeAnnouncesShouldDialOnceAndBeUpWhenLinked() {
+	void announcedNodeShouldBeDialledOnceAndReportedUpWhenTheLinkIsEstablished() {
 		assertThat(receiveAnnouncement(0)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(receiveAnnouncement(10)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).containsExactly("discovered a@host", "connect a@host");
@@ -54,7 +54,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenThereIsNoSecretShouldContactNewNodeByDialling() {
+	void whenThereIsNoSecretShouldDialANewNodeInsteadOfReplyingImmediately() {
 		Membership open = new Membership(SETTINGS.withSourceQuota(), new Random(1), (effect) -> {
 		}, 0);
 		InetSocketAddress source = new InetSocketAddress(ADDRESS, PORT);
@@ -64,13 +64,13 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenAnUnknownNodeLinksShouldBeDiscoveredAndUpAtOnce() {
+	void whenUnknownNodeConnectsShouldImmediatelyReportItDiscoveredAndUp() {
 		linkUp(0);
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host");
 	}
 
 	@Test
-	void whenLinkClosesShouldBeDownAtOnceAndRedialOnNextAnnouncement() {
+	void whenLinkClosesShouldMarkNodeDownAndRedialOnItsNextAnnouncement() {
 		linkUp(0);
 		this.membership.linkDown(A, "it closed", nanos(100));
 		assertThat(this.effects).endsWith("down a@host LINK_CLOSED");
@@ -97,7 +97,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenALinkedNodeIsSilentShouldBeProbedAndStayUpWhileItAnswers() {
+	void linkedNodeThatStopsAnnouncingShouldStayUpWhileItAnswersProbes() {
 		linkUp(0);
 		receiveAnnouncement(0);
 		for (long now = 0; now <= 60_000; now += 100) {
@@ -113,7 +113,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenAProbeIsNotAnsweredShouldBeDownWithinFiveSecondsAndItsLinkClosed() {
+	void nodeThatAnswersNoProbesShouldBeDisconnectedWithinFiveSeconds() {
 		linkUp(0);
 		receiveAnnouncement(1500);
 		long downAt = 0;
@@ -144,7 +144,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenLocalNodeWasPausedShouldNotCountPauseAsSilence() {
+	void whenLocalNodeWasPausedShouldGivePeerMoreTimeToAnswerAProbe() {
 		linkUp(0);
 		receiveAnnouncement(0);
 		this.membership.tick(nanos(1000));
@@ -169,7 +169,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenNodeAnnouncedBeforeLinkingShouldNotBeEvicted() {
+	void whenTableIsFullShouldNotEvictANodeThatWasAnnouncedAndThenLinked() {
 		receiveAnnouncement(0);
 		linkUp(1);
 		this.membership.linkUp(NodeName.of("b@host"), ADDRESS, false, false, nanos(2));
@@ -179,7 +179,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenTableIsFullOfPendingDialsShouldAdmitLinkedNode() {
+	void whenTableIsFullOfNodesBeingDialledShouldStillAdmitANodeThatConnects() {
 		this.membership.announcementReceived(NodeName.of("b@host"), new InetSocketAddress(ADDRESS, PORT), 0, 0);
 		this.membership.announcementReceived(NodeName.of("c@host"), new InetSocketAddress(ADDRESS, PORT), 0, 1);
 		linkUp(2);
@@ -217,14 +217,14 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenLinkedNodeSendsLeaveShouldStayUp() {
+	void udpLeaveMessageShouldNotMarkALinkedNodeDown() {
 		linkUp(0);
 		this.membership.leaveReceived(A, ADDRESS, 1, 1, 1);
 		assertThat(state()).isEqualTo(NodeState.CONNECTED);
 	}
 
 	@Test
-	void leaveShouldRemoveUnlinkedNodeButNotCancelDial() {
+	void leaveMessageShouldRemoveAnUnlinkedNodeUnlessItIsBeingDialled() {
 		receiveAnnouncement(0);
 		this.membership.leaveReceived(A, ADDRESS, 1, 1, nanos(1));
 		assertThat(state()).as("a leave message does not remove a node that is being dialled")
@@ -247,7 +247,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenLinkIsLostShouldRedialWithoutAnnouncement() {
+	void whenLinkIsLostShouldRedialWithoutWaitingForAnAnnouncement() {
 		linkUp(0);
 		this.membership.linkDown(A, "the connection broke", nanos(100));
 		List<Long> attempts = new ArrayList<>();
@@ -260,13 +260,13 @@ class LinkMembershipTests {
 			}
 		}
 		assertThat(attempts.get(0)).as("time of the first redial, in ms").isBetween(850L, 1700L);
-		assertThat(attempts).as("redials continue with back-off until forget-after has passed").hasSizeBetween(4, 7);
+		assertThat(attempts).as("redials continue with back-off until the forget-after timeout expires").hasSizeBetween(4, 7);
 		assertThat(attempts.get(attempts.size() - 1)).isLessThanOrEqualTo(30_100L);
-		assertThat(this.membership.view().member(A)).as("the node is forgotten after the redials end").isNull();
+		assertThat(this.membership.view().member(A)).as("the node is removed from the membership table after the last redial").isNull();
 	}
 
 	@Test
-	void whenLostLinkIsReestablishedShouldBeUp() {
+	void whenLostLinkIsReestablishedShouldReportNodeUpAgain() {
 		linkUp(0);
 		this.membership.linkDown(A, "the connection broke", nanos(100));
 		this.membership.tick(nanos(1700));
@@ -276,7 +276,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenNodeIsDownShouldStayListedForForgetAfterRegardlessOfLastAnnouncement() {
+	void forgetTimeoutShouldStartWhenTheNodeGoesDownNotAtItsLastAnnouncement() {
 		linkUp(0);
 		for (long now = 0; now <= 60_000; now += 500) {
 			this.membership.tick(nanos(now));
@@ -305,7 +305,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenLinkedNodesFillTheTableShouldForgetTheOneWhoseLinkWasLost() {
+	void whenNodeConnectsAndTableIsFullShouldEvictANodeWhoseLinkWasLost() {
 		linkUp(0);
 		this.membership.linkDown(A, "it closed", nanos(100));
 		this.membership.linkUp(NodeName.of("b@host"), OTHER_ADDRESS, false, false, nanos(200));
@@ -315,7 +315,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenAnnouncementComesFromAnotherAddressShouldNotCountAsLiveness() throws Exception {
+	void announcementsFromAnotherAddressShouldNotPreventSuspicionOfALinkedNode() throws Exception {
 		linkUp(0);
 		receiveAnnouncement(0);
 		InetAddress otherAddress = InetAddress.getByName("10.0.0.66");

@@ -27,8 +27,8 @@ import net.jqwik.api.Tuple;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link Membership}. Checks that it recovers and makes progress after any
- * random sequence of inputs.
+ * Property tests for {@link Membership}. After any random sequence of inputs, it must
+ * still detect failed nodes, redial unlinked nodes and admit new nodes.
  */
 @Tag("once")
 class LivenessPropertyTests {
@@ -42,7 +42,7 @@ class LivenessPropertyTests {
 	private static final InetAddress ADDRESS = InetAddress.getLoopbackAddress();
 
 	/**
-	 * The longest back-off, plus a margin of one second.
+	 * The longest delay between two dials of the same node, plus a margin of one second.
 	 */
 	private static final long BACK_OFF_MILLIS = 16 * INTERVAL.toMillis() + 1000;
 
@@ -64,7 +64,7 @@ class LivenessPropertyTests {
 	private static final int NODES = 8;
 
 	@Property(tries = 300)
-	void whenAnnouncedNodeFallsSilentShouldBeDownWithinDetectionTime(@ForAll("histories") List<Step> history,
+	void nodeThatStopsAnnouncingShouldBeMarkedDownWithinTheDetectionTime(@ForAll("histories") List<Step> history,
 			@ForAll ConnectionMode mode) {
 		Run run = new Run(mode, history);
 		run.runFor(DOWN_MILLIS.get(mode) + GRACE_MILLIS, (node) -> false);
@@ -73,7 +73,7 @@ class LivenessPropertyTests {
 	}
 
 	@Property(tries = 300)
-	void whenNodeNeverAnnouncesShouldStayUpWhileLinked(@ForAll("histories") List<Step> history) {
+	void nodeThatNeverAnnouncesItselfShouldStayUpWhileItsLinkIsOpen(@ForAll("histories") List<Step> history) {
 		Run run = new Run(ConnectionMode.DISTRIBUTION, history);
 		List<NodeName> linkedWithoutAnnouncing = run.linkedWithoutAnnouncing();
 		run.probed.clear();
@@ -148,7 +148,7 @@ class LivenessPropertyTests {
 	}
 
 	@Property(tries = 300)
-	void whenNodeAnnouncesOrAnswersProbesShouldNeverBeDown(@ForAll("histories") List<Step> history,
+	void nodeThatKeepsAnnouncingItselfShouldNeverBeMarkedDown(@ForAll("histories") List<Step> history,
 			@ForAll ConnectionMode mode) {
 		Run run = new Run(mode, history);
 		run.membership.view().members().forEach((member) -> run.receiveAnnouncement(member.name()));
@@ -190,8 +190,8 @@ class LivenessPropertyTests {
 	}
 
 	/**
-	 * Applies a sequence of inputs to a new {@link Membership}, and then lets the test
-	 * add more.
+	 * Applies a sequence of inputs to a new {@link Membership}. A test can then apply
+	 * further inputs through the methods of this class.
 	 */
 	private static final class Run {
 
@@ -201,7 +201,8 @@ class LivenessPropertyTests {
 		private final Map<NodeName, Boolean> dials = new HashMap<>();
 
 		/**
-		 * The nodes that have announced themselves since they were added to the table.
+		 * The nodes that have sent an announcement since they were added to the
+		 * membership table.
 		 */
 		private final Set<NodeName> announced = new HashSet<>();
 
@@ -271,8 +272,9 @@ class LivenessPropertyTests {
 		}
 
 		/**
-		 * Fail dials until none is left. A failed dial is retried immediately if its node
-		 * returned during the dial.
+		 * Fail every dial in progress. This can take several rounds, because a failed
+		 * dial is retried immediately if the node announced itself again during that
+		 * dial.
 		 */
 		void failAllDials() {
 			for (int round = 0; !this.dials.isEmpty(); round++) {

@@ -9,7 +9,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the exact boundaries at which {@link LocalHealth} delays failure detection.
+ * Tests for the exact thresholds above which {@link LocalHealth} postpones failure
+ * detection. A tick is one periodic run of the failure detector, and an interval is the
+ * time between two announcements.
  */
 class LocalHealthBoundaryTests {
 
@@ -21,7 +23,7 @@ class LocalHealthBoundaryTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenStalledForTwoIntervalsShouldNotCountAsPause(boolean announcementsOnly) {
+	void whenProcessPausesForExactlyTwoIntervalsShouldNotPostponeFailureDetection(boolean announcementsOnly) {
 		LocalHealth health = new LocalHealth(INTERVAL, announcementsOnly, START);
 		long now = START + 2 * INTERVAL;
 		health.receiverPolled(now);
@@ -31,7 +33,7 @@ class LocalHealthBoundaryTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenPausedForOverTwoIntervalsShouldDelayDetectionWhicheverThreadWakesFirst(boolean announcementsOnly) {
+	void whenProcessPausesForOverTwoIntervalsShouldPostponeFailureDetectionWhicheverThreadResumesFirst(boolean announcementsOnly) {
 		long now = START + 2 * INTERVAL + 1;
 		LocalHealth tickFirst = new LocalHealth(INTERVAL, announcementsOnly, START);
 		tickFirst.ticked(now, now);
@@ -45,7 +47,7 @@ class LocalHealthBoundaryTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenTickIsOverAFifthOfAnIntervalLateShouldDelayDetection(boolean announcementsOnly) {
+	void whenTickIsLateByMoreThanAFifthOfAnIntervalShouldPostponeFailureDetection(boolean announcementsOnly) {
 		LocalHealth health = new LocalHealth(INTERVAL, announcementsOnly, START);
 		health.ticked(START + LATE, START);
 		assertThat(health.detectFrom()).isEqualTo(START);
@@ -54,7 +56,7 @@ class LocalHealthBoundaryTests {
 	}
 
 	@Test
-	void whenConsecutiveTicksAreLateShouldDelayDetectionOnlyOnce() {
+	void whenConsecutiveTicksAreLateShouldPostponeFailureDetectionOnlyOnce() {
 		LocalHealth health = new LocalHealth(INTERVAL, false, START);
 		long first = START + LATE + 1;
 		health.ticked(first, START);
@@ -66,16 +68,16 @@ class LocalHealthBoundaryTests {
 		assertThat(health.detectFrom()).isEqualTo(resumedAt);
 		long next = resumedAt + LATE + 1;
 		health.ticked(next, resumedAt);
-		assertThat(health.detectFrom()).as("a late tick delays detection again after detection has resumed")
+		assertThat(health.detectFrom()).as("once failure detection has resumed, the next late tick postpones it again")
 			.isEqualTo(next + INTERVAL / 2);
 		health.ticked(next + 1, next);
 		health.ticked(next + LATE + 2, next + 1);
-		assertThat(health.detectFrom()).as("a late tick delays detection again after a tick that was on time")
+		assertThat(health.detectFrom()).as("a late tick postpones failure detection if the previous tick was on time")
 			.isEqualTo(next + LATE + 2 + INTERVAL / 2);
 	}
 
 	@Test
-	void whenReceiverStallsForTwoIntervalsShouldDelayDetectionDespiteTicks() {
+	void whenOnlyTheReceiverThreadStallsForOverTwoIntervalsShouldPostponeFailureDetection() {
 		LocalHealth health = new LocalHealth(INTERVAL, true, START);
 		tickOnTime(health, 2 * INTERVAL);
 		assertThat(health.detectFrom()).isEqualTo(START);
@@ -83,23 +85,23 @@ class LocalHealthBoundaryTests {
 		health.ticked(stalledAt, stalledAt);
 		assertThat(health.detectFrom()).isEqualTo(stalledAt + INTERVAL / 2);
 		health.receiverPolled(stalledAt + INTERVAL);
-		assertThat(health.detectFrom()).as("detection waits half an interval for queued datagrams to be read")
+		assertThat(health.detectFrom()).as("failure detection waits half an interval, so that the receiver thread can read queued datagrams")
 			.isEqualTo(stalledAt + INTERVAL + INTERVAL / 2);
 		health.receiverPolled(stalledAt + INTERVAL + 1);
 		health.ticked(stalledAt + INTERVAL + 1, stalledAt + INTERVAL + 1);
-		assertThat(health.detectFrom()).as("detection is not delayed further once the receiver runs again")
+		assertThat(health.detectFrom()).as("failure detection is not postponed further once the receiver thread runs again")
 			.isEqualTo(stalledAt + INTERVAL + INTERVAL / 2);
 	}
 
 	@Test
-	void whenInDistributionModeShouldIgnoreStalledReceiver() {
+	void inDistributionModeAStalledReceiverThreadShouldNotPostponeFailureDetection() {
 		LocalHealth health = new LocalHealth(INTERVAL, false, START);
 		tickOnTime(health, 10 * INTERVAL);
 		assertThat(health.detectFrom()).isEqualTo(START);
 	}
 
 	@Test
-	void whenInterfaceJoinsShouldDelayDetectionForTwoIntervalsDespiteLateTick() {
+	void whenNetworkInterfaceIsAddedShouldPostponeFailureDetectionForExactlyTwoIntervals() {
 		LocalHealth health = new LocalHealth(INTERVAL, true, START);
 		health.interfaceJoined(START + 5);
 		assertThat(health.detectFrom()).isEqualTo(START + 5 + 2 * INTERVAL);

@@ -17,9 +17,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link LocalHealth}, through {@link Membership}. After a pause, a node marks
- * no peer down until it has had time to receive announcements. If only its ticks are
- * late, it still detects failures.
+ * Tests for {@link LocalHealth}, through {@link Membership}. After its process was
+ * paused, the local node must allow time to receive announcements before it marks a peer
+ * down. A scheduler that merely runs late must not disable failure detection.
  */
 class LocalHealthTests {
 
@@ -50,17 +50,18 @@ class LocalHealthTests {
 			membership.tick(nanos(tick));
 			last = tick;
 		}
-		assertThat(this.effects).as("effects after %d ms", last).contains("down a@host " + reason(mode));
+		assertThat(this.effects).as("the silent node is reported down within %d ms", last).contains("down a@host " + reason(mode));
 	}
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void whenPausedForOverTwoIntervalsShouldSuspendDetectionForTwoIntervals(ConnectionMode mode) {
+	void whenProcessPausesForOverTwoIntervalsShouldSuspendFailureDetectionForTwoIntervals(ConnectionMode mode) {
 		Membership membership = membership(mode);
 		up(membership, mode);
 		run(membership, 0, 2900);
 		long resumedAt = 2900 + 3100;
-		// The receiver thread may resume before the gossip loop
+		// Simulate the case in which the receiver thread resumes before the thread that
+		// detects failures
 		membership.receiverPolled(nanos(resumedAt));
 		run(membership, resumedAt, resumedAt + 2900);
 		assertThat(this.effects).noneMatch((effect) -> effect.startsWith("down"));
@@ -70,7 +71,7 @@ class LocalHealthTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void whenReceivingResumesShouldSuspendDetectionForTwoIntervals(ConnectionMode mode) {
+	void whenNetworkInterfaceIsAddedShouldSuspendFailureDetectionForTwoIntervals(ConnectionMode mode) {
 		Membership membership = membership(mode);
 		up(membership, mode);
 		run(membership, 0, 4500);
@@ -83,7 +84,7 @@ class LocalHealthTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void whenTickIsLateShouldAllowTimeToReadQueuedDatagrams(ConnectionMode mode) {
+	void whenTickIsLateShouldAllowTimeToReadQueuedDatagramsBeforeMarkingANodeDown(ConnectionMode mode) {
 		Membership membership = membership(mode);
 		up(membership, mode);
 		run(membership, 0, 4800);

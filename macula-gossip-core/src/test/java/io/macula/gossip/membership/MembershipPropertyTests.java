@@ -78,7 +78,7 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void everyEffectShouldBeCausedByMatchingInput(@ForAll("histories") List<Step> history,
+	void eventsDialsAndProbesShouldBeTriggeredOnlyByTheExpectedInputs(@ForAll("histories") List<Step> history,
 			@ForAll ConnectionMode mode) {
 		Run run = new Run(history, mode, false);
 		boolean links = mode == ConnectionMode.DISTRIBUTION;
@@ -142,7 +142,8 @@ class MembershipPropertyTests {
 					assertThat(sendsMetadata(probe.member().name()) || announced.contains(probe.member().name()))
 						.as("only a JVM node or a node that has announced itself is probed")
 						.isTrue();
-					// Probes repeat, so record only the first since a sign of life
+					// The probe timeout starts at the first probe after the node was last
+					// known to be alive, so do not record the time of repeated probes
 					if (aliveSinceProbed.remove(probe.member().name())) {
 						probedAt.put(probe.member().name(), run.times.get(i));
 					}
@@ -170,7 +171,8 @@ class MembershipPropertyTests {
 
 	@Property
 	void nodeShouldNeverHaveTwoDialsInProgress(@ForAll("histories") List<Step> history) {
-		// The table fits all 8 nodes, because an evicted node may be dialled again
+		// Make the table large enough for all 8 nodes. Otherwise a node could be evicted
+		// and dialled again while its first dial is still in progress.
 		Run run = new Run(history, ConnectionMode.DISTRIBUTION, false, 8);
 		Set<NodeName> connecting = new HashSet<>();
 		for (int i = 0; i < history.size(); i++) {
@@ -183,7 +185,8 @@ class MembershipPropertyTests {
 					assertThat(connecting.add(connect.member().name())).isTrue();
 				}
 				else if (effect instanceof Effect.Close close) {
-					// The dial timed out without a result
+					// A Close effect means that the dial timed out, so the dial is no
+					// longer in progress
 					connecting.remove(close.member().name());
 				}
 			}
@@ -196,7 +199,7 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void whenNoMetadataIsPendingTableShouldMatchUpAndDownEvents(@ForAll("histories") List<Step> history,
+	void connectedNodesInTheTableShouldBeExactlyThoseLastReportedUp(@ForAll("histories") List<Step> history,
 			@ForAll ConnectionMode mode) {
 		Run run = new Run(history, mode, false);
 		run.membership.view().members().forEach((member) -> run.membership.probeAnswered(member.name(), run.now));

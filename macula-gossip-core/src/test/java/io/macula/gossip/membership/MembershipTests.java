@@ -44,7 +44,7 @@ class MembershipTests {
 			(effect) -> this.effects.add(describe(effect)), 0);
 
 	@Test
-	void whenNodeAnnouncesShouldBeDiscoveredAndUpOnce() {
+	void whenNodeAnnouncesTwiceShouldReportItDiscoveredAndUpOnlyOnce() {
 		assertThat(receiveAnnouncement(A, 0)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(receiveAnnouncement(A, 1500)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host");
@@ -63,7 +63,7 @@ class MembershipTests {
 		assertThat(state(A)).isEqualTo(NodeState.DISCOVERED);
 		assertThat(this.membership.view().member(A).downCause()).isEqualTo("no announcement for 5000 ms");
 		tickEvery500Until(34_500);
-		assertThat(this.membership.view().member(A)).as("a node stays listed for forget-after from when it went down")
+		assertThat(this.membership.view().member(A)).as("a down node stays in the membership table until the forget-after timeout expires")
 			.isNotNull();
 		tickEvery500Until(35_000);
 		assertThat(this.membership.view().member(A)).isNull();
@@ -91,7 +91,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void whenSilentNodeReturnsShouldMarkItUpAndReply() {
+	void whenDownNodeAnnouncesAgainShouldMarkItUpAndReplyToIt() {
 		receiveAnnouncement(A, 0);
 		tickEvery500Until(5000);
 		assertThat(receiveAnnouncement(A, 6000)).isEqualTo(AnnouncementOutcome.NEWCOMER);
@@ -114,13 +114,13 @@ class MembershipTests {
 	}
 
 	@Test
-	void whenReceiverIsStalledShouldMarkNoNodeDown() {
+	void whileReceiverThreadIsStalledShouldMarkNoNodeDown() {
 		receiveAnnouncement(A, 0);
 		receiveAnnouncement(B, 0);
 		for (long now = 0; now <= 20_000; now += 500) {
 			this.membership.tick(nanos(now));
 			assertThat(this.membership.nextDeadline())
-				.as("the next deadline is in the future, so the loop does not spin")
+				.as("the next deadline is in the future, so the gossip loop does not busy-wait")
 				.isGreaterThan(nanos(now));
 		}
 		this.membership.receiverPolled(nanos(20_100));
@@ -133,7 +133,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void whenOneAddressSendsManyNamesShouldStillAdmitOtherAddresses() {
+	void whenOneAddressAnnouncesManyNodeNamesShouldStillAdmitNodesFromOtherAddresses() {
 		Membership open = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 100)
 					.withSourceQuota(),
@@ -155,13 +155,13 @@ class MembershipTests {
 		}
 		assertThat(open.announcementReceived(NodeName.of("c@host"), new InetSocketAddress(OTHER_ADDRESS, PORT), 0,
 				nanos(6000)))
-			.as("a new name replaces a down node from the same address")
+			.as("when an address has reached its quota, a new node replaces a down node from that address")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(open.view().size()).isEqualTo(65);
 	}
 
 	@Test
-	void whenNodeIsUpAgainShouldKeepItsEntryWithinSourceQuota() {
+	void whenAddressExceedsItsQuotaShouldNotEvictANodeThatCameBackUp() {
 		Membership open = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 100)
 					.withSourceQuota(),
@@ -183,7 +183,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void whenNamesAreForgottenShouldReleaseTheirSourceQuota() {
+	void forgottenNodesShouldNoLongerCountTowardsThePerAddressQuota() {
 		Membership open = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 100)
 					.withSourceQuota(),
@@ -219,7 +219,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void whenTableIsFullShouldEvictLongestSilentDownNode() {
+	void whenTableIsFullShouldEvictTheDownNodeWithTheOldestAnnouncement() {
 		receiveAnnouncement(A, 0);
 		receiveAnnouncement(B, 100);
 		tickEvery500Until(6000);

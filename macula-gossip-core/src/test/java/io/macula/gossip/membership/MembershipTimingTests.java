@@ -40,7 +40,7 @@ class MembershipTimingTests {
 			0);
 
 	@Test
-	void whenLinkIsLostShouldRedialAtNextDeadline() {
+	void whenLinkIsLostShouldRedialExactlyAtTheScheduledTime() {
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 0);
 		this.membership.linkDown(A, "it closed", 5);
 		this.membership.tick(6);
@@ -54,12 +54,13 @@ class MembershipTimingTests {
 	}
 
 	/**
-	 * Ticks are at least 1 ms apart for every 100 nodes. That minimum is capped at a
-	 * hundredth of the interval.
+	 * The minimum time between two ticks is 1 ms per 100 nodes, which gives 10 ms for
+	 * 1,000 nodes. It is capped at a hundredth of the announcement interval, which gives
+	 * 15 ms for 3,000 nodes.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "1000, 10", "3000, 15" })
-	void whenManyNodesFallSilentShouldLimitTickRate(int size, int millis) {
+	void whenManyNodesStopAnnouncingShouldLimitHowOftenFailureDetectionRuns(int size, int millis) {
 		Membership many = new Membership(new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, LIMITS, size),
 				new Random(1), this.effects::add, 0);
 		for (int i = 0; i < size; i++) {
@@ -80,13 +81,13 @@ class MembershipTimingTests {
 	}
 
 	@Test
-	void whenForgetAfterHasPassedShouldNotRedialWithoutAnnouncement() {
+	void whenForgetTimeoutHasExpiredSinceLinkLossShouldStopRedialling() {
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 0);
 		this.membership.linkDown(A, "it closed", 0);
 		receiveAnnouncement(1);
 		this.membership.connectFailed(A, "refused", 1);
 		this.membership.tick(LIMITS.forgetAfter().toNanos());
-		assertThat(connects()).as("only the announcement triggered a dial").isOne();
+		assertThat(connects()).as("the node is dialled once for its announcement, and is not redialled when the forget-after timeout expires").isOne();
 		assertThat(this.membership.view().size())
 			.as("the node stays listed because it announced itself after the link closed")
 			.isOne();
@@ -106,7 +107,7 @@ class MembershipTimingTests {
 	}
 
 	@Test
-	void whenProbeIsUnansweredShouldRedialWithoutAnnouncement() {
+	void whenUnresponsiveLinkIsClosedShouldRedialWithoutWaitingForAnAnnouncement() {
 		this.membership.linkUp(A, SOURCE.getAddress(), true, false, 0);
 		this.membership.metadataReceived(A, PublishedMetadata.NONE, 0);
 		long now = 0;
@@ -122,7 +123,7 @@ class MembershipTimingTests {
 	}
 
 	@Test
-	void whenMetadataIsPendingShouldProbeTwiceASecond() {
+	void whileWaitingForANodesMetadataShouldProbeTheNodeTwiceASecond() {
 		this.membership.linkUp(A, SOURCE.getAddress(), true, false, 0);
 		long half = Duration.ofMillis(500).toNanos();
 		for (int probe = 1; probe <= 3; probe++) {
@@ -152,10 +153,11 @@ class MembershipTimingTests {
 	}
 
 	/**
-	 * Scanning the table for each of the 200,000 names would take minutes.
+	 * Adds 200,000 nodes so that slow eviction becomes obvious. If every eviction scanned
+	 * the whole table, this test would take minutes.
 	 */
 	@Test
-	void whenTableIsFullShouldEvictWithoutScanningIt() {
+	void whenTableIsFullShouldEvictANodeWithoutScanningTheTable() {
 		Membership full = new Membership(new MembershipSettings(ConnectionMode.DISTRIBUTION, INTERVAL, LIMITS, 50_000),
 				new Random(1), (effect) -> {
 				}, 0);
@@ -170,7 +172,7 @@ class MembershipTimingTests {
 	}
 
 	@Test
-	void announcementsShouldNotChangeConnectedAt() {
+	void announcementsShouldNotChangeTheRecordedConnectionTime() {
 		receiveAnnouncement(1);
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 2);
 		receiveAnnouncement(3);
@@ -180,7 +182,7 @@ class MembershipTimingTests {
 	}
 
 	@Test
-	void whenNodeNeverAnnouncedShouldUseLinkTimeAsLastHeardAt() {
+	void whenNodeNeverAnnouncedItselfLastHeardTimeShouldBeItsConnectionTime() {
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 7);
 		assertThat(this.membership.view().members()).singleElement()
 			.satisfies((member) -> assertThat(member.lastHeardAt()).isEqualTo(7));
@@ -203,7 +205,7 @@ class MembershipTimingTests {
 	}
 
 	@Test
-	void whenDialIsRefusedShouldIgnoreAnnouncementsForAnInterval() {
+	void whenDialIsRefusedAnnouncementsShouldTriggerNoRedialForOneInterval() {
 		receiveAnnouncement(0);
 		this.membership.connectRefused(A, "it came from elsewhere", 7);
 		receiveAnnouncement(7 + INTERVAL_NANOS - 1);
@@ -213,7 +215,7 @@ class MembershipTimingTests {
 	}
 
 	@Test
-	void whenUnlinkedNodeWasSilentForSuspectAfterShouldTreatItAsNew() {
+	void whenUnlinkedNodeAnnouncesAfterTheSuspicionTimeoutShouldTreatItAsNew() {
 		long suspectAfter = LIMITS.suspectAfter().toNanos();
 		assertThat(receiveAnnouncement(suspectAfter)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(receiveAnnouncement(2 * suspectAfter - 1)).isEqualTo(AnnouncementOutcome.KNOWN);
@@ -222,7 +224,7 @@ class MembershipTimingTests {
 	}
 
 	@Test
-	void whenUnlinkedNodeIsSilentForForgetAfterShouldForgetIt() {
+	void whenUnlinkedNodeStaysSilentUntilTheForgetTimeoutShouldRemoveIt() {
 		receiveAnnouncement(3);
 		this.membership.connectFailed(A, "refused", 4);
 		this.membership.tick(3 + LIMITS.forgetAfter().toNanos() - 1);
@@ -232,7 +234,7 @@ class MembershipTimingTests {
 	}
 
 	@Test
-	void sourceShouldBeAddressOfLastAnnouncement() {
+	void memberSourceAddressShouldBeTheSenderAddressOfItsLatestAnnouncement() {
 		receiveAnnouncement(0);
 		assertThat(source()).isEqualTo(SOURCE);
 		InetSocketAddress otherPort = new InetSocketAddress(SOURCE.getAddress(), 4712);
@@ -242,9 +244,9 @@ class MembershipTimingTests {
 		this.membership.announcementReceived(A, other, 0, 2);
 		assertThat(source()).isEqualTo(other);
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 3);
-		assertThat(source()).as("the source is unknown until an announcement comes from the link's address").isNull();
+		assertThat(source()).as("a linked node has no UDP source address until it announces itself from the IP address of its link").isNull();
 		receiveAnnouncement(4);
-		assertThat(source()).as("an announcement from the link's address sets the source").isEqualTo(SOURCE);
+		assertThat(source()).as("an announcement from the IP address of the link sets the node's UDP source address").isEqualTo(SOURCE);
 	}
 
 	@Test

@@ -65,14 +65,14 @@ class OverloadTests {
 	}
 
 	@Test
-	void downCauseShouldMentionOverload() {
+	void whenNodeGoesDownDuringLocalOverloadTheReportedCauseShouldMentionTheOverload() {
 		receiveAnnouncement(A);
 		runOverloadedUntil(20_000);
 		assertThat(this.membership.view().member(A).downCause()).contains("19800 ms", "datagrams arrived faster");
 	}
 
 	@Test
-	void nextDeadlineShouldBeEndOfGracePeriod() {
+	void whenOverloadEndsShouldScheduleNextTickForTheEndOfTheExtendedTimeout() {
 		receiveAnnouncement(A);
 		runOverloadedUntil(3000);
 		runNormallyUntil(6000);
@@ -80,7 +80,7 @@ class OverloadTests {
 	}
 
 	@Test
-	void whenFloodedShouldExtendTimeoutOnlyForEstablishedMembers() {
+	void whenFloodedWithNewNodeNamesShouldExtendTimeoutOnlyForNodesThatAnnouncedTwice() {
 		receiveAnnouncement(A);
 		runNormallyUntil(1500);
 		receiveAnnouncement(A);
@@ -93,12 +93,13 @@ class OverloadTests {
 	}
 
 	/**
-	 * This is the longest time that a dead node can stay up. The one long gap is mistaken
-	 * for the node's announcement interval.
+	 * Covers the worst case for how long a dead node is still reported as up. The node
+	 * sends only two announcements, 20 s apart, and that gap is mistaken for its
+	 * announcement interval.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "0, 38400", "60000, 53400" })
-	void whenSecondAnnouncementIsVeryLateShouldAllowLongestTimeout(long overload, long silence) {
+	void whenSecondAnnouncementIsVeryLateShouldExtendFailureTimeoutToItsMaximum(long overload, long silence) {
 		receiveAnnouncement(A);
 		runNormallyUntil(20_000);
 		receiveAnnouncement(A);

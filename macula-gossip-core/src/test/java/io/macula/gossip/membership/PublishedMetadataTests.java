@@ -16,8 +16,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for how {@link Membership} handles {@link PublishedMetadata}. The up event
- * carries the node's metadata, and waits for it only for a limited time.
+ * Tests for how {@link Membership} handles {@link PublishedMetadata}. A node's up event
+ * includes its metadata. The event is therefore delayed until the metadata arrives, but
+ * only for a limited time.
  */
 class PublishedMetadataTests {
 
@@ -34,7 +35,7 @@ class PublishedMetadataTests {
 	private final Membership membership = membership(INTERVAL);
 
 	@Test
-	void whenContentIsSameShouldBeEqual() {
+	void metadataObjectsWithTheSameContentShouldBeEqual() {
 		assertThat(ORDERS).isEqualTo(new PublishedMetadata("orders", Map.of("zone", "a")))
 			.hasSameHashCodeAs(new PublishedMetadata("orders", Map.of("zone", "a")))
 			.isNotEqualTo(new PublishedMetadata("orders", Map.of("zone", "b")))
@@ -55,14 +56,14 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whenMetadataIsEmptyShouldStillBeUp() {
+	void whenMetadataIsEmptyShouldStillReportNodeUp() {
 		linkUp(0);
 		this.membership.metadataReceived(A, PublishedMetadata.NONE, 0);
 		assertThat(this.effects).containsExactly("discovered a@host {}", "up a@host {}");
 	}
 
 	@Test
-	void whenMetadataIsLateShouldProbeAndBeUpOnResponse() {
+	void whenMetadataIsLateShouldReportNodeUpOnceItAnswersAProbe() {
 		linkUp(0);
 		assertThat(this.membership.nextDeadline()).isEqualTo(nanos(500));
 		this.membership.tick(nanos(499));
@@ -79,7 +80,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whenOtherNodesKeepLinkingShouldDelayProbeForFiveSeconds() {
+	void whileOtherNodesKeepConnectingShouldWaitFiveSecondsForMetadataBeforeProbing() {
 		Membership many = membership(INTERVAL, 100);
 		many.linkUp(A, ADDRESS, true, false, 0);
 		for (int now = 0; now < 10_000; now += 100) {
@@ -88,7 +89,7 @@ class PublishedMetadataTests {
 			}
 			many.announcementReceived(A, new InetSocketAddress(ADDRESS, 45892), 0, nanos(now));
 			many.tick(nanos(now));
-			assertThat(this.effects.contains("probe a@host {}")).as("whether the node was probed after %d ms", now)
+			assertThat(this.effects.contains("probe a@host {}")).as("a node that sends no metadata is first probed at 5000 ms (current time: %d ms)", now)
 				.isEqualTo(now >= 5000);
 		}
 		this.effects.clear();
@@ -98,7 +99,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whenAnotherNodeSendsMetadataShouldRestartProbeDelay() {
+	void whenOneNodeSendsMetadataShouldRestartTheWaitForOtherNodesMetadata() {
 		Membership three = membership(INTERVAL, 3);
 		NodeName other = NodeName.of("b@host");
 		three.linkUp(A, ADDRESS, true, false, 0);
@@ -112,7 +113,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whenNodeAnnouncesWithoutMetadataShouldStillProbeIt() {
+	void whenMetadataIsLateShouldProbeNodeEvenIfItKeepsAnnouncing() {
 		linkUp(0);
 		for (long now = 100; now <= 500; now += 100) {
 			this.membership.announcementReceived(A, new InetSocketAddress(ADDRESS, 45892), 0, nanos(now));
@@ -130,7 +131,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whenNodeDoesNotSupportMetadataExchangeShouldBeUpAtOnce() {
+	void whenNodeDoesNotSupportMetadataExchangeShouldReportItUpImmediately() {
 		this.membership.linkUp(A, ADDRESS, false, false, 0);
 		assertThat(this.effects).containsExactly("discovered a@host {}", "up a@host {}");
 		this.membership.metadataReceived(A, ORDERS, 0);
@@ -152,7 +153,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whenRelinkedShouldNotReuseMetadataOfPreviousLink() {
+	void whenNodeReconnectsShouldNotReuseMetadataFromItsPreviousLink() {
 		linkUp(0);
 		this.membership.metadataReceived(A, ORDERS, 0);
 		this.membership.linkDown(A, "it closed", nanos(10));
@@ -166,14 +167,14 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whenStoppedShouldNotReportPendingNodeDown() {
+	void whenStoppedShouldPublishNoDownEventForANodeThatWasNeverReportedUp() {
 		linkUp(0);
 		this.membership.stop();
 		assertThat(this.effects).containsExactly("discovered a@host {}");
 	}
 
 	@Test
-	void whenIntervalIsShortShouldProbeEarlyButKeepFullMetadataTimeout() {
+	void shortAnnouncementIntervalShouldNotShortenTheWaitForMetadata() {
 		Membership fast = membership(Duration.ofMillis(100));
 		fast.linkUp(A, ADDRESS, true, false, 0);
 		assertThat(fast.nextDeadline()).isEqualTo(nanos(120));
@@ -182,7 +183,7 @@ class PublishedMetadataTests {
 		for (int now = 120; now <= 500; now += 190) {
 			fast.tick(nanos(now));
 			fast.probeAnswered(A, nanos(now + 1));
-			assertThat(this.effects.contains("up a@host {}")).as("whether the node is up after %d ms", now)
+			assertThat(this.effects.contains("up a@host {}")).as("a node that sends no metadata is first reported up at 500 ms (current time: %d ms)", now)
 				.isEqualTo(now == 500);
 		}
 	}

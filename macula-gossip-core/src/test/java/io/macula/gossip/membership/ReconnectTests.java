@@ -53,7 +53,7 @@ class ReconnectTests {
 	}
 
 	@Test
-	void whenNodeReturnsAfterRefusedDialShouldRedialAtOnce() {
+	void whenNodeRestartsAfterRefusedDialShouldRedialImmediately() {
 		long dialledAt = tickUntilRedial();
 		this.membership.connectRefused(A, "no proof", nanos(dialledAt + 600));
 		receiveAnnouncement(RESTARTED_SOURCE, dialledAt + 601);
@@ -61,19 +61,20 @@ class ReconnectTests {
 	}
 
 	@Test
-	void whenNodeReturnsAfterFailedDialShouldRedialAtOnce() {
+	void whenNodeRestartsAfterFailedDialShouldRedialImmediately() {
 		long dialledAt = tickUntilRedial();
 		this.membership.connectFailed(A, "nothing listens there", nanos(dialledAt + 1));
 		receiveAnnouncement(RESTARTED_SOURCE, dialledAt + 2);
 		assertThat(this.effects).containsExactly("connect a@host");
 		this.membership.connectFailed(A, "it has just started", nanos(dialledAt + 3));
 		assertThat(this.membership.nextDeadline())
-			.as("the back-off restarts from its shortest delay after the node returns")
+			.as("a restart of the node resets the redial back-off to its shortest delay")
 			.isLessThanOrEqualTo(nanos(dialledAt + 3 + 1500));
 	}
 
 	/**
-	 * The result of a dial can be lost if the process runs out of memory.
+	 * A dial needs its own timeout, because its result may never be reported if the
+	 * process runs out of memory.
 	 */
 	@Test
 	void whenDialOutcomeIsNeverReportedShouldEventuallyRedial() {
@@ -90,18 +91,18 @@ class ReconnectTests {
 	}
 
 	@Test
-	void whenNodeReturnsDuringDialShouldRedialAsSoonAsThatDialFails() {
+	void whenNodeRestartsDuringDialShouldRedialAsSoonAsThatDialFails() {
 		long dialledAt = tickUntilRedial();
 		receiveAnnouncement(RESTARTED_SOURCE, dialledAt + 500);
 		assertThat(this.effects).isEmpty();
 		this.membership.connectRefused(A, "no proof", nanos(dialledAt + 600));
 		assertThat(this.effects).containsExactly("connect a@host");
 		this.membership.connectFailed(A, "reset", nanos(dialledAt + 700));
-		assertThat(this.effects).as("the immediate redial happens only once").hasSize(1);
+		assertThat(this.effects).as("a restart of the node triggers only one immediate redial").hasSize(1);
 	}
 
 	@Test
-	void whenNodeReturnsShouldResetBackOff() {
+	void whenNodeRestartsShouldResetTheRedialBackOff() {
 		long dialledAt = tickUntilRedial();
 		receiveAnnouncement(RESTARTED_SOURCE, dialledAt + 500);
 		this.membership.connectFailed(A, "reset", nanos(dialledAt + 600));
@@ -111,7 +112,7 @@ class ReconnectTests {
 	}
 
 	@Test
-	void whenNodeReturnsWithNoDialInProgressShouldReplyToIt() {
+	void whenNodeRestartsWithNoDialInProgressShouldReplyToItsAnnouncement() {
 		assertThat(receiveAnnouncement(RESTARTED_SOURCE, LOST_AT + 400)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 	}
 
@@ -123,7 +124,7 @@ class ReconnectTests {
 	}
 
 	@Test
-	void whenNodeReturnsRightAfterLastAnnouncementShouldReplyOnce() {
+	void whenNodeRestartsQuicklyShouldReplyOnlyToTheFirstAnnouncementOfTheNewProcess() {
 		assertThat(receiveAnnouncement(OLD_SOURCE, LOST_AT + 1))
 			.as("a late announcement from the old process does not count as a restart")
 			.isEqualTo(AnnouncementOutcome.KNOWN);
@@ -134,18 +135,18 @@ class ReconnectTests {
 	}
 
 	@Test
-	void whenSourcePortIsUnchangedShouldDetectReturnAfterHalfAnInterval() {
+	void announcementFromTheSamePortShouldCountAsARestartOnlyHalfAnIntervalAfterLinkLoss() {
 		assertThat(receiveAnnouncement(OLD_SOURCE, LOST_AT + 749)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(receiveAnnouncement(OLD_SOURCE, LOST_AT + 750)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 	}
 
 	@Test
-	void whenAnnouncementComesFromAnotherAddressShouldNotCountAsReturn() {
+	void announcementFromAnotherAddressShouldNotCountAsARestart() {
 		assertThat(receiveAnnouncement(OTHER_HOST, LOST_AT + 400)).isEqualTo(AnnouncementOutcome.KNOWN);
 	}
 
 	@Test
-	void whenDialFailsAfterReturnShouldBackOffNormally() {
+	void whenDialToRestartedNodeIsRefusedFurtherAnnouncementsShouldNotBypassTheBackOff() {
 		receiveAnnouncement(RESTARTED_SOURCE, LOST_AT + 400);
 		this.membership.connectRefused(A, "no proof", nanos(LOST_AT + 400));
 		this.effects.clear();
@@ -156,7 +157,7 @@ class ReconnectTests {
 	}
 
 	@Test
-	void whenAnnouncementArrivesDuringBackOffShouldDialOnceItEnds() {
+	void whenAnnouncementArrivesDuringBackOffShouldDialAfterTheBackOffEnds() {
 		receiveAnnouncement(RESTARTED_SOURCE, LOST_AT + 400);
 		this.membership.connectRefused(A, "no proof in time", nanos(LOST_AT + 1003));
 		this.effects.clear();
@@ -170,13 +171,13 @@ class ReconnectTests {
 	}
 
 	@Test
-	void whenRefusedDialFailsLaterShouldDelayNextDial() {
+	void whenDialIsReportedRefusedAndThenFailedShouldBackOffFromTheFailure() {
 		receiveAnnouncement(RESTARTED_SOURCE, LOST_AT + 400);
 		this.membership.connectRefused(A, "no proof in time", nanos(LOST_AT + 1000));
 		receiveAnnouncement(RESTARTED_SOURCE, LOST_AT + 1001);
 		this.effects.clear();
 		this.membership.connectFailed(A, "the proof came late, and nothing listens there", nanos(LOST_AT + 1010));
-		assertThat(this.effects).as("a late failure triggers no immediate redial").isEmpty();
+		assertThat(this.effects).as("a failure reported for an already refused dial triggers no immediate redial").isEmpty();
 		this.membership.tick(nanos(LOST_AT + 1010 + 749));
 		assertThat(this.effects).as("no redial starts within half an interval of the failure").isEmpty();
 		this.membership.tick(nanos(LOST_AT + 1010 + 1510));
@@ -207,7 +208,7 @@ class ReconnectTests {
 	}
 
 	@Test
-	void whenPortIsNoLongerAnnouncedShouldForgetIt() {
+	void whenAnotherAddressAnnouncesTheNodeWithoutAPortShouldNotDialThePreviousPort() {
 		this.linkPorts.clear();
 		this.membership.announcementReceived(A, OTHER_HOST, 666, nanos(LOST_AT + 1));
 		this.membership.connectRefused(A, "its host is another one", nanos(LOST_AT + 2));
@@ -216,11 +217,12 @@ class ReconnectTests {
 	}
 
 	/**
-	 * An attacker can keep announcing a wrong port in the node's name, so every second
-	 * dial looks the port up instead.
+	 * An attacker can keep announcing a wrong port under the node's name. Every second
+	 * dial therefore ignores the announced port and asks EPMD, which is recorded here as
+	 * port 0.
 	 */
 	@Test
-	void whenDialsFailShouldAlternateBetweenAnnouncedPortAndLookUp() {
+	void whenDialsFailShouldAlternateBetweenTheAnnouncedPortAndAnEpmdLookUp() {
 		this.linkPorts.clear();
 		for (int i = 1; i <= 4; i++) {
 			this.membership.announcementReceived(A, RESTARTED_SOURCE, 4711, nanos(LOST_AT + 30_000L * i));

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link Membership}. A link that closes without a leave message is redialled
- * immediately.
+ * Tests for {@link Membership}. If a link closes without a leave message, the node at its
+ * other end is redialled immediately.
  */
 class RedialTests {
 
@@ -36,7 +36,7 @@ class RedialTests {
 	private long now;
 
 	@Test
-	void whenAStableLinkClosesShouldRedialAtOnceEachTime() {
+	void whenLinkClosesAfterBeingOpenForASecondShouldAlwaysRedialImmediately() {
 		for (int reset = 0; reset < 3; reset++) {
 			link(true, 1000);
 			this.membership.linkDown(A, "reset", this.now);
@@ -45,7 +45,7 @@ class RedialTests {
 	}
 
 	@Test
-	void whenLinkKeepsClosingShouldRedialImmediatelyOnlyOnce() {
+	void whenNewLinksKeepClosingRightAwayShouldBackOffAfterTheFirstRedial() {
 		link(true, 1000);
 		this.membership.linkDown(A, "reset", this.now);
 		millisToNextDial();

@@ -34,7 +34,7 @@ class SourceRateLimitTests {
 			}, 0);
 
 	@Test
-	void whenSourceHasManyFailedNamesShouldRateLimitNewOnes() {
+	void whenAddressAnnouncesManyUnreachableNodesShouldRateLimitItsNewNodeNames() {
 		int accepted = 0;
 		for (int i = 0; i < 10_000; i++) {
 			NodeName name = NodeName.of("signed" + i + "@host");
@@ -48,7 +48,7 @@ class SourceRateLimitTests {
 				assertThat(outcome).isEqualTo(AnnouncementOutcome.CROWDED);
 			}
 		}
-		assertThat(accepted).as("names accepted out of 10,000 that one address announced in a second")
+		assertThat(accepted).as("number of node names accepted when one address announces 10,000 names in a second")
 			.isBetween(256, 256 + 63);
 		assertThat(this.membership.announcementReceived(A, new InetSocketAddress(OTHER_ADDRESS, PORT), 0, nanos(1000)))
 			.as("a new name from another address is not rate-limited")
@@ -60,7 +60,7 @@ class SourceRateLimitTests {
 	}
 
 	@Test
-	void whenNamesAreStillBeingDialledShouldNotLimitSource() {
+	void nodesThatAreStillBeingDialledShouldNotTriggerThePerAddressRateLimit() {
 		for (int i = 0; i < 1000; i++) {
 			assertThat(this.membership.announcementReceived(NodeName.of("node" + i + "@host"),
 					new InetSocketAddress(ADDRESS, PORT), 0, 0))
@@ -69,7 +69,7 @@ class SourceRateLimitTests {
 	}
 
 	@Test
-	void whenSourceQuotaIsSmallShouldRateLimitAtQuota() {
+	void whenPerAddressQuotaIsSmallRateLimitingShouldStartOnceTheQuotaIsReached() {
 		Membership small = new Membership(new MembershipSettings(ConnectionMode.DISTRIBUTION, INTERVAL,
 				FailureDetection.forInterval(INTERVAL), 400)
 			.withSourceQuota(), new Random(1), (effect) -> {
@@ -83,7 +83,7 @@ class SourceRateLimitTests {
 				small.connectFailed(name, "nothing listens there", nanos(i / 10));
 			}
 		}
-		assertThat(accepted).as("names accepted out of 10,000 that one address announced in a second")
+		assertThat(accepted).as("number of node names accepted when one address announces 10,000 names in a second")
 			.isBetween(100, 100 + 63);
 	}
 

@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for {@link NodeTable} and {@link RecentLeaves}. Both must stay within their size
- * limits, whatever names arrive.
+ * limits for any sequence of received node names.
  */
 class TablePropertyTests {
 
