@@ -35,7 +35,7 @@ final class Chaos {
 	}
 
 	/**
-	 * Stop a random node, or restart it if it is not running.
+	 * Pick a random node. Stop the node if it is running, and otherwise restart it.
 	 */
 	void stopOrRestartNode() {
 		int node = randomNode();

@@ -17,8 +17,9 @@ import io.macula.gossip.membership.MembershipSettings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates nodes that announce themselves and link over a simulated network. The clock
- * advances one millisecond at a time. The same seed and calls give the same history.
+ * Simulates nodes that announce themselves and connect over a simulated network. The
+ * clock advances one millisecond at a time. The simulation is deterministic: the same
+ * seed and the same method calls produce the same events.
  */
 public final class ClusterSimulation {
 
@@ -52,7 +53,7 @@ public final class ClusterSimulation {
 	private long bytesReceived;
 
 	/**
-	 * Create nodes that are about to start.
+	 * Create a cluster whose nodes start when the simulation is first run.
 	 * @param size the number of nodes
 	 * @param mode the connection mode
 	 * @param seed the random seed
@@ -63,7 +64,7 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Create nodes that are about to start.
+	 * Create a cluster whose nodes start when the simulation is first run.
 	 * @param size the number of nodes
 	 * @param mode the connection mode
 	 * @param maxNodes the maximum size of each membership table
@@ -126,8 +127,8 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Return the time.
-	 * @return milliseconds since the start, or -1 before it
+	 * Return the current simulated time.
+	 * @return the simulated milliseconds elapsed, or -1 if the simulation has not run yet
 	 */
 	public int now() {
 		return this.timeline.now();
@@ -201,7 +202,7 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Return whether each running node considers exactly the other running nodes up.
+	 * Return whether each running node sees all running peers, and no other node, as up.
 	 * @return whether membership has converged
 	 */
 	public boolean hasConverged() {
@@ -215,7 +216,7 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Return whether the two ends of every link agree that they are connected by it.
+	 * Return whether every link is registered on both of the nodes that it connects.
 	 * @return whether the links are consistent
 	 */
 	public boolean areLinksConsistent() {
@@ -244,7 +245,8 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Return the index of a node. Fake names have indexes above those of real nodes.
+	 * Return the index of a node. A nonexistent node from a fake announcement gets a
+	 * higher index than any real node.
 	 */
 	int index(NodeName name) {
 		String local = name.localPart();

@@ -70,7 +70,7 @@ class ClusterSimulationTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void sameSeedShouldProduceSameHistory(ConnectionMode mode) {
+	void sameSeedShouldProduceTheSameSimulationResults(ConnectionMode mode) {
 		assertThat(history(mode, 7)).isEqualTo(history(mode, 7)).isNotEqualTo(history(mode, 8));
 	}
 

@@ -24,32 +24,34 @@ class SimulatedClusterPropertyTests {
 	private static final int INTERVAL = 1500;
 
 	/**
-	 * Failure detection time in milliseconds. With links, it is 2.1 intervals until
-	 * suspicion plus 1.2 for the probe. With heartbeats, it is 3.2 intervals.
+	 * Maximum time to detect a failed node, in milliseconds. Distribution mode takes 3.3
+	 * announcement intervals: 2.1 until the node is suspected, and 1.2 until the probe
+	 * times out. Heartbeat mode takes 3.2 intervals.
 	 */
 	private static final int DETECTION_TIME = 4950;
 
 	private static final int MAX_DELAY = 80;
 
 	/**
-	 * Maximum time to link again, in milliseconds: the longest back-off, a connect
-	 * timeout, the wait for the next announcement and a margin.
+	 * Maximum time for two nodes to reconnect, in milliseconds. It is the sum of the
+	 * longest redial back-off, the connect timeout, one announcement interval and a
+	 * margin.
 	 */
 	private static final int RELINK_TIME = 16 * INTERVAL + 5000 + INTERVAL + 1000;
 
 	private static final int FORGET_AFTER = 20 * INTERVAL;
 
 	/**
-	 * Number of faulty nodes in a partly healthy cluster.
+	 * Number of nodes that suffer faults in a cluster from {@link #partlyHealthyCluster}.
 	 */
 	private static final int FAULTY_NODES = 4;
 
 	@Property(tries = 200, shrinking = ShrinkingMode.OFF)
-	void whenFaultsEndShouldConvergeOnLiveNodes(@ForAll long seed, @ForAll ConnectionMode mode) {
+	void whenFaultsEndAllRunningNodesShouldSeeEachOtherAsUp(@ForAll long seed, @ForAll ConnectionMode mode) {
 		int size = size(seed);
 		ClusterSimulation cluster = new ClusterSimulation(size, mode, 2 * size, seed,
 				(at, observer, subject, reason) -> assertThat(subject < size || mode == ConnectionMode.HEARTBEAT)
-					.as("a fake node can be reported up only in heartbeat mode")
+					.as("in distribution mode, a node from a fake announcement is never reported up")
 					.isTrue());
 		cluster.network().delay(1, MAX_DELAY);
 		cluster.network().duplication(0.05);
@@ -66,14 +68,15 @@ class SimulatedClusterPropertyTests {
 			.isTrue();
 		cluster.run(DETECTION_TIME);
 		assertThat(cluster.hasConverged()).as("the cluster stays converged after these faults:\n%s", chaos).isTrue();
-		assertThat(cluster.alternationErrors()).as("out-of-sequence events after these faults:\n%s", chaos).isZero();
-		assertThat(cluster.areLinksConsistent()).as("both ends agree on every link after these faults:\n%s", chaos)
+		assertThat(cluster.alternationErrors()).as("number of up, down or metadata events published out of order after these faults:\n%s", chaos).isZero();
+		assertThat(cluster.areLinksConsistent()).as("every link is registered on both of its nodes after these faults:\n%s", chaos)
 			.isTrue();
 	}
 
 	/**
-	 * A crash may be detected only after the node has restarted. A down event for a
-	 * running node is therefore valid if the up event preceded the restart.
+	 * A peer may detect a crash only after the crashed node has restarted. This test
+	 * therefore accepts a down event for a running node if the peer's last up event for
+	 * that node came before the restart.
 	 */
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)
 	void whenFewPacketsAreLostShouldMarkNoLiveNodeDown(@ForAll long seed) {
@@ -105,8 +108,8 @@ class SimulatedClusterPropertyTests {
 	}
 
 	/**
-	 * Link probes alone would not pass this test. It passes because suspected nodes are
-	 * also probed by UDP.
+	 * At this loss rate, probes over the TCP link are sometimes answered too late. The
+	 * nodes stay up only because a suspected node is also probed by UDP.
 	 */
 	@Property(tries = 8, shrinking = ShrinkingMode.OFF)
 	void whenOnePacketInFiveIsLostShouldMarkNoNodeDown(@ForAll long seed) {
@@ -118,8 +121,8 @@ class SimulatedClusterPropertyTests {
 	}
 
 	/**
-	 * As in the Rapid paper, some nodes alternate every 20 s between losing all incoming
-	 * packets and losing none.
+	 * Some nodes alternate every 20 s between losing all incoming packets and losing
+	 * none. The scenario comes from the paper on the Rapid membership protocol.
 	 */
 	@Property(tries = 6, shrinking = ShrinkingMode.OFF)
 	void whenNodeLosesAllIncomingPacketsShouldMarkNoHealthyNodeDown(@ForAll long seed, @ForAll ConnectionMode mode) {
@@ -133,11 +136,11 @@ class SimulatedClusterPropertyTests {
 	}
 
 	/**
-	 * As in the Lifeguard paper, some nodes repeatedly pause for two seconds and then run
-	 * for half a second.
+	 * Some nodes repeatedly pause for two seconds and then run for half a second. The
+	 * scenario comes from the paper on the Lifeguard failure detector.
 	 */
 	@Property(tries = 6, shrinking = ShrinkingMode.OFF)
-	void whenNodeIsStarvedOfCpuShouldNotBeDown(@ForAll long seed, @ForAll ConnectionMode mode) {
+	void nodeThatIsStarvedOfCpuShouldNotBeMarkedDown(@ForAll long seed, @ForAll ConnectionMode mode) {
 		ClusterSimulation cluster = partlyHealthyCluster(seed, mode, (subject) -> true);
 		while (cluster.now() < 100_000) {
 			for (int node = 0; node < FAULTY_NODES; node++) {
@@ -148,7 +151,7 @@ class SimulatedClusterPropertyTests {
 	}
 
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)
-	void whenNodeVanishesShouldBeDownWithinDetectionTime(@ForAll long seed, @ForAll ConnectionMode mode) {
+	void whenHostBecomesUnreachableShouldMarkItsNodeDownWithinTheDetectionTime(@ForAll long seed, @ForAll ConnectionMode mode) {
 		ClusterSimulation cluster = convergedCluster(seed, mode);
 		int gone = new Chaos(cluster, seed).randomNode();
 		cluster.vanish(gone);
@@ -157,7 +160,7 @@ class SimulatedClusterPropertyTests {
 	}
 
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)
-	void whenNodeIsKilledAndRestartedShouldBeDownAndUpOnceOnEachPeer(@ForAll long seed) {
+	void whenNodeIsKilledAndRestartedEachPeerShouldReportItDownOnceAndThenUp(@ForAll long seed) {
 		ClusterSimulation cluster = convergedCluster(seed, ConnectionMode.DISTRIBUTION);
 		int restarted = new Chaos(cluster, seed).randomNode();
 		cluster.kill(restarted);
@@ -194,7 +197,7 @@ class SimulatedClusterPropertyTests {
 	}
 
 	@Property(tries = 50, shrinking = ShrinkingMode.OFF)
-	void whenUnauthenticatedHostsFilledTableShouldAdmitLaterNodes(@ForAll long seed, @ForAll ConnectionMode mode) {
+	void whenFakeAnnouncementsHaveFilledTheTableShouldStillAdmitRealNodes(@ForAll long seed, @ForAll ConnectionMode mode) {
 		int size = size(seed);
 		ClusterSimulation cluster = new ClusterSimulation(size, mode, size - 1, seed,
 				(at, observer, subject, reason) -> {
@@ -220,7 +223,8 @@ class SimulatedClusterPropertyTests {
 		int paused = chaos.randomNode();
 		cluster.network().delay(1, 10);
 		cluster.run(INTERVAL + MAX_DELAY);
-		// Long enough to be suspected, but too short to be marked down
+		// Pause the node long enough for its peers to suspect it, but not long enough for
+		// them to mark it down
 		int pause = new SplittableRandom(seed).nextInt(3170, 3250);
 		cluster.pause(paused, pause);
 		cluster.run(pause - 1);
@@ -231,8 +235,8 @@ class SimulatedClusterPropertyTests {
 	}
 
 	/**
-	 * Create a cluster that fails the test if a healthy node reports a node that matches
-	 * {@code mustStay} as down.
+	 * Create a cluster in which the nodes selected by {@code mustStay} must stay up. The
+	 * test fails if a healthy node reports one of those nodes as down.
 	 */
 	private static ClusterSimulation partlyHealthyCluster(long seed, ConnectionMode mode, IntPredicate mustStay) {
 		ClusterSimulation cluster = new ClusterSimulation(20, mode, 20, seed,

@@ -3,7 +3,7 @@ package io.macula.gossip.simulation;
 import io.macula.gossip.NodeName;
 
 /**
- * An attempt to connect.
+ * One simulated node's attempt to connect to another node.
  */
 final class SimulatedDial {
 
@@ -14,20 +14,21 @@ final class SimulatedDial {
 	final int to;
 
 	/**
-	 * Whether the dialer has sent its name.
+	 * Whether the dialling node has sent its node name, which starts the handshake.
 	 */
 	boolean nameSent;
 
 	int nameSentAt;
 
 	/**
-	 * Whether the dialer has sent its challenge response, which allows the acceptor to
-	 * establish the link.
+	 * Whether the dialling node has sent its challenge response. The accepting node
+	 * establishes the link when that response arrives.
 	 */
 	boolean responseSent;
 
 	/**
-	 * Whether this attempt gave way to the peer's simultaneous attempt.
+	 * Whether this attempt was abandoned because the peer dialled at the same time and
+	 * the peer's attempt won.
 	 */
 	boolean yielded;
 

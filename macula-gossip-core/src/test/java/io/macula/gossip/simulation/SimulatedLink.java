@@ -1,7 +1,8 @@
 package io.macula.gossip.simulation;
 
 /**
- * A link between two nodes, established first at the acceptor and then at the dialer.
+ * A simulated connection between two nodes. The accepting node treats the link as
+ * established before the dialling node does.
  */
 final class SimulatedLink {
 

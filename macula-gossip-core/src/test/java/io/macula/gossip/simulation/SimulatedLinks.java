@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * 0.2 s, 0.4 s and so on. A host whose process has ended resets connections, and an
  * unreachable host does not respond.
  * <p>
- * Of two simultaneous attempts, the one from the node with the higher index wins. An
- * established link is replaced only after it fails a probe. As in an open cluster, there
- * is no UDP challenge before dialling.
+ * If two nodes dial each other at the same time, the node with the higher index wins. An
+ * established link is replaced only after a probe on it goes unanswered. As in a cluster
+ * without a secret or cookie, no UDP challenge is sent before dialling.
  */
 final class SimulatedLinks {
 
@@ -22,7 +22,8 @@ final class SimulatedLinks {
 	private static final int CONNECT_TIMEOUT = 5_000;
 
 	/**
-	 * How long a pending attempt blocks one in the opposite direction, in milliseconds.
+	 * How long a pending handshake can block a handshake in the opposite direction
+	 * between the same two nodes, in milliseconds.
 	 */
 	private static final int HANDSHAKE_WAIT = 1_000;
 
@@ -54,7 +55,7 @@ final class SimulatedLinks {
 		from.dials.put(to, dial);
 		this.timeline.after(CONNECT_TIMEOUT, () -> from.input(() -> fail(dial, "no answer in time")));
 		if (to >= this.nodes.size()) {
-			// A fake name: the attempt times out
+			// The dialled node does not exist, so let the attempt time out
 			return;
 		}
 		transmit(from.index, to, dial::isOver, () -> {
@@ -69,7 +70,8 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * Send the dialer's name, after waiting for any incoming handshake from the peer.
+	 * Start the handshake by sending the dialling node's name. If a handshake from the
+	 * peer is already in progress, wait for that handshake first.
 	 */
 	private void begin(SimulatedDial dial, int until) {
 		SimulatedDial accepting = dial.from.accepting.get(dial.to);
@@ -111,8 +113,8 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * Drop the dials and links of a process that is about to end. Peers are notified only
-	 * if its host stays up.
+	 * Drop the dials and links of a node whose process is about to end. Peers see the
+	 * links close only if the node's host stays reachable.
 	 */
 	void end(SimulatedNode node, boolean withHost) {
 		node.dials.values().forEach((dial) -> dial.over = true);
@@ -128,7 +130,7 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * Return whether the two ends of every link agree that they are connected by it.
+	 * Return whether every link is registered on both of the nodes that it connects.
 	 */
 	boolean isConsistent() {
 		return this.nodes.stream()
@@ -188,8 +190,9 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * Send the challenge response that lets the acceptor establish the link. A dialer
-	 * with the higher index first waits for any incoming handshake from the peer.
+	 * Send the challenge response that lets the accepting node establish the link. If the
+	 * dialling node has a higher index than its peer, it first waits for any handshake
+	 * that the peer has started.
 	 */
 	private void sendResponse(SimulatedNode here, SimulatedDial dial, int until) {
 		SimulatedDial other = dial.from.accepting.get(here.index);
@@ -312,8 +315,8 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * A connection attempt from a node that already has a link, pending while that link
-	 * is probed.
+	 * A connection attempt from a node that is already linked. The attempt waits while
+	 * the existing link is probed.
 	 */
 	private static final class PendingReplacement {
 

@@ -44,7 +44,8 @@ public final class SimulatedNetwork {
 	}
 
 	/**
-	 * Set an additional loss rate for announcements, as multicast is not retransmitted.
+	 * Set a loss rate that applies only to multicast announcements, in addition to the
+	 * general loss rate.
 	 * @param loss the probability, from 0 to 1
 	 */
 	public void announcementLoss(double loss) {

@@ -21,8 +21,8 @@ import io.macula.gossip.membership.MembershipView;
 import io.macula.gossip.membership.PublishedMetadata;
 
 /**
- * A simulated host and its process, which can be killed and restarted. Input is queued
- * while the process is paused.
+ * A simulated host that runs one node process. The process can be killed, restarted and
+ * paused. Network input is queued while the process is paused.
  */
 public final class SimulatedNode implements Effect.Executor {
 
@@ -151,7 +151,8 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	/**
-	 * Return whether the host is reachable, even if its process has ended.
+	 * Return whether the host is reachable. A host can stay reachable after its node
+	 * process has ended.
 	 */
 	boolean isReachable() {
 		return this.reachable;
@@ -180,7 +181,8 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	/**
-	 * Resume after a pause. The gossip loop and the receiver thread run in random order.
+	 * Resume the paused process. Either thread of a real node may wake first, so failure
+	 * detection randomly runs before or after the queued input is handled.
 	 */
 	void resume() {
 		if (!this.paused) {
@@ -217,7 +219,8 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	/**
-	 * Run the work that is due, and return whether to send an announcement.
+	 * Run the membership timers that are due, and return whether the node must send an
+	 * announcement now.
 	 */
 	boolean advance(long now) {
 		if (!this.running || this.paused) {
