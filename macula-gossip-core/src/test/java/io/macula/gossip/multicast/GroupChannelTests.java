@@ -67,7 +67,7 @@ class GroupChannelTests {
 	}
 
 	@Test
-	void whenUnicastLoopsBackShouldMarkItAsOwn() throws Exception {
+	void whenChannelSendsUnicastToItselfShouldRecognizeTheDatagramAsItsOwn() throws Exception {
 		try (GroupChannel channel = open()) {
 			channel.send(new InetSocketAddress("127.0.0.1", this.group.getPort()), bytes("hello"));
 			assertThat(receive(channel).origin()).isEqualTo(Origin.OWN);
@@ -95,7 +95,7 @@ class GroupChannelTests {
 
 	@Test
 	@Requires(Ipv6.class)
-	void whenGroupIsIpv6ShouldReceiveUnicastOverBothFamilies() throws Exception {
+	void whenGroupIsIpv6ShouldReceiveUnicastOverIpv4AndIpv6() throws Exception {
 		InetSocketAddress ipv6 = new InetSocketAddress("ff15::6d61:6375", this.group.getPort());
 		try (GroupChannel channel = open(ipv6, 0, List.of("::1"));
 				GroupChannel other = open("127.0.0.1", Loopback.freePort())) {
@@ -136,14 +136,14 @@ class GroupChannelTests {
 				throw new AssertionError("Received a datagram before the interface was activated");
 			});
 			channel.activate();
-			assertThat(receive(channel).text()).as("a datagram that arrived before activation is delivered afterwards")
+			assertThat(receive(channel).text()).as("a datagram that arrived before activate() was called is delivered after the call")
 				.isEqualTo("hello");
 			assertThat(channel.interfaces()).hasSize(1);
 		}
 	}
 
 	@Test
-	void whenInterfaceIsMissingShouldWaitForIt() throws Exception {
+	void whenConfiguredInterfaceIsMissingShouldReportAProblemInsteadOfFailing() throws Exception {
 		try (GroupChannel channel = open("nosuch7", this.group.getPort())) {
 			assertThat(channel.interfaces()).isEmpty();
 			NetworkState network = channel.poll();
@@ -154,7 +154,7 @@ class GroupChannelTests {
 	}
 
 	@Test
-	void whenClosedShouldEndBlockedReceive() throws Exception {
+	void closeShouldAbortABlockedReceiveCall() throws Exception {
 		GroupChannel channel = open();
 		CompletableFuture<Exception> ended = new CompletableFuture<>();
 		Thread receiver = new Thread(() -> {
@@ -178,7 +178,7 @@ class GroupChannelTests {
 
 	@Test
 	@Timeout(10)
-	void whenWokenUpBeforeReceiveShouldReturnWithoutWaiting() throws Exception {
+	void whenWakeUpWasCalledFirstReceiveShouldReturnImmediately() throws Exception {
 		try (GroupChannel channel = open()) {
 			channel.wakeUp();
 			channel.receive(ByteBuffer.allocate(100), TIMEOUT, (datagram, source, arrival, origin) -> {
@@ -188,7 +188,7 @@ class GroupChannelTests {
 	}
 
 	@Test
-	void whenNothingArrivesShouldReturnAfterTimeout() throws Exception {
+	void whenNoDatagramArrivesReceiveShouldReturnAfterTheTimeout() throws Exception {
 		try (GroupChannel channel = open()) {
 			channel.receive(ByteBuffer.allocate(100), Duration.ofMillis(1), (datagram, source, arrival, origin) -> {
 				throw new AssertionError("Received a datagram although none was sent");
@@ -266,8 +266,9 @@ class GroupChannelTests {
 	}
 
 	/**
-	 * Assert that both channels receive a datagram exactly once. A second datagram marks
-	 * the end, so a duplicate would arrive before it.
+	 * Assert that both channels receive a datagram exactly once. A second datagram serves
+	 * as an end marker: any duplicate of the first datagram would arrive before the
+	 * marker.
 	 */
 	private static void assertBothReceiveEachDatagramOnce(GroupChannel first, GroupChannel second) throws IOException {
 		send(first, "hello");

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class InterfaceBindingTests {
 
 	@Test
-	void whenAllFieldsMatchShouldBeEqual() {
+	void bindingsShouldBeEqualOnlyIfAllFieldsMatch() {
 		InterfaceBinding binding = binding("eth0", 2, "192.168.1.17", "configured");
 		assertThat(binding).isEqualTo(binding("eth0", 2, "192.168.1.17", "configured"))
 			.hasSameHashCodeAs(binding("eth0", 2, "192.168.1.17", "configured"));
@@ -26,7 +26,7 @@ class InterfaceBindingTests {
 	}
 
 	@Test
-	void socketKeyShouldIgnoreOnlyTheReason() {
+	void socketKeyShouldDependOnNameIndexAndAddressButNotOnSelectionReason() {
 		List<Object> key = binding("eth0", 2, "192.168.1.17", "configured").socketKey();
 		assertThat(binding("eth0", 2, "192.168.1.17", "found").socketKey()).isEqualTo(key);
 		assertThat(List.of(binding("eth1", 2, "192.168.1.17", "").socketKey(),

@@ -73,13 +73,13 @@ class InterfaceChannelsTests {
 		assertThat(this.channels.prepare(wanted, this.now).interfaces()).containsExactly(this.loopback);
 		assertThat(this.channels.inUse()).isEmpty();
 		assertThat(this.channels.prepare(wanted, this.now).interfaces()).containsExactly(this.loopback);
-		assertThat(this.attempts).as("preparing an interface again does not reopen its sockets").hasSize(1);
+		assertThat(this.attempts).as("a second call to prepare() does not reopen the interface's sockets").hasSize(1);
 		this.channels.activate();
 		assertThat(this.channels.inUse()).hasSize(1);
 	}
 
 	@Test
-	void whenOpeningFailsShouldReportItAndRetryWithBackOff() {
+	void whenSocketsCannotBeOpenedShouldReportTheErrorAndRetryWithBackOff() {
 		this.broken = true;
 		for (int i = 0; i <= 200; i++) {
 			this.now = Duration.ofMillis(500 * i).toNanos();
@@ -96,7 +96,7 @@ class InterfaceChannelsTests {
 	}
 
 	@Test
-	void whenInterfaceReturnsShouldTryItAtOnce() {
+	void whenFailingInterfaceDisappearsAndReturnsShouldRetryOpeningItWithoutBackOff() {
 		this.broken = true;
 		prepareAndActivate(this.loopback);
 		this.channels.prepare(NO_INTERFACES, this.now);
@@ -105,7 +105,7 @@ class InterfaceChannelsTests {
 	}
 
 	@Test
-	void whenInterfaceIsRecreatedWithSameNameShouldTreatItAsRemoved() {
+	void whenInterfaceIndexHasChangedShouldReportThatTheInterfaceNoLongerExists() {
 		InterfaceBinding replaced = new InterfaceBinding(this.loopback.name(), 4711, this.loopback.address(), "test");
 		assertThat(prepareAndActivate(replaced).problems()).singleElement().asString().contains("no longer exists");
 	}

@@ -33,7 +33,7 @@ class InterfaceChoiceTests {
 			"eth0, Microsoft Hyper-V Network Adapter, Windows 11, false",
 			"eth0, vmxnet3 Ethernet Adapter, Windows 11, false",
 			"eth4, VMware Virtual Ethernet Adapter for VMnet8, Windows 11, true" })
-	void whenAnAdapterIsVirtualShouldRecognizeIt(String name, String displayName, String system, boolean virtual) {
+	void shouldDistinguishVirtualNetworkAdaptersFromPhysicalAdapters(String name, String displayName, String system, boolean virtual) {
 		assertThat(VirtualAdapters.includes(name, displayName, system)).isEqualTo(virtual);
 	}
 
@@ -47,7 +47,7 @@ class InterfaceChoiceTests {
 	@ParameterizedTest
 	@CsvSource({ "Wi-Fi, wlan0", "realtek, wlan0", "VirtualBox, eth2", "hyper-v virtual ethernet adapter, eth1",
 			"eth1, eth1" })
-	void whenConfiguredByDisplayNameShouldMatch(String pattern, String name) {
+	void whenPartOfADisplayNameIsConfiguredShouldSelectTheMatchingInterface(String pattern, String name) {
 		assertThat(rules(WINDOWS, List.of()).configured(List.of(pattern)).interfaces())
 			.extracting(InterfaceBinding::name)
 			.containsExactly(name);
@@ -70,7 +70,7 @@ class InterfaceChoiceTests {
 	}
 
 	@Test
-	void whenCurrentInterfaceReachesAPeerShouldKeepIt() {
+	void whenCurrentInterfaceHasARouteToAPeerShouldKeepUsingThatInterface() {
 		List<LocalInterface> available = List.of(adapter("eth0", "eth0", "10.0.0.1"),
 				adapter("eth1", "eth1", "10.1.0.1"));
 		List<InterfaceBinding> inUse = rules(available, List.of(), "10.1.0.1").automatic(null, true).interfaces();

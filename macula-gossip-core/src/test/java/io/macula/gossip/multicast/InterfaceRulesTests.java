@@ -29,7 +29,7 @@ class InterfaceRulesTests {
 	private static final LocalInterface DOCKER0 = lan("docker0", false, false, true, "172.17.0.1");
 
 	@Test
-	void shouldChooseInterfaceThatSystemRoutesGroupThrough() {
+	void shouldChooseTheInterfaceOfTheSystemsRouteToTheMulticastGroup() {
 		InterfaceBinding chosen = automatic("10.0.0.6", LO, ETH0, WLAN0);
 		assertThat(chosen.name()).isEqualTo("wlan0");
 		assertThat(chosen.address()).isEqualTo(address("10.0.0.6"));
@@ -54,7 +54,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void whenThereIsNoRouteShouldChooseFirstLan() {
+	void whenThereIsNoMulticastRouteShouldChooseTheFirstLanInterface() {
 		assertThat(automatic(null, LO, DOCKER0, ETH0, WLAN0).name()).isEqualTo("eth0");
 	}
 
@@ -68,13 +68,13 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void whenInterfaceLacksAddressFamilyOfGroupShouldSkipIt() {
+	void whenGroupIsIpv4ShouldSkipAnIpv6OnlyInterface() {
 		LocalInterface onlyIpv6 = lan("eth1", false, false, true, "fe80::2");
 		assertThat(automatic(null, LO, onlyIpv6).name()).isEqualTo("lo");
 	}
 
 	@Test
-	void whenNoInterfaceFitsShouldReportWhy() {
+	void whenNoInterfaceIsUsableShouldReportTheReason() {
 		LocalInterface onlyIpv6 = lan("eth1", false, false, true, "fe80::2");
 		InterfaceBindings bindings = rules(GROUP, List.of(onlyIpv6), List.of(), null).automatic(null, true);
 		assertThat(bindings.interfaces()).isEmpty();
@@ -126,11 +126,12 @@ class InterfaceRulesTests {
 	}
 
 	/**
-	 * An interface has only a link-local address just after it connects, or if its
-	 * network assigns no addresses.
+	 * An interface with only a link-local address has either just connected or is on a
+	 * network that assigns no addresses. A working fallback interface is therefore
+	 * preferred.
 	 */
 	@Test
-	void whenOriginalLanInterfaceIsOnlyLinkLocalShouldNotSwitchBack() {
+	void whenOriginalLanInterfaceReturnsWithOnlyALinkLocalAddressShouldNotSwitchBackToIt() {
 		InterfaceBinding original = automatic(null, ETH0);
 		InterfaceBinding fallback = automatic(null, WLAN0);
 		LocalInterface linkLocalOnly = lan("eth0", false, false, true, "169.254.7.7");
@@ -150,7 +151,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void whenInterfaceReturnsWithTwoAddressesShouldUsePreviousOne() {
+	void whenInterfaceReturnsWithTwoAddressesShouldChooseThePreviouslyUsedAddress() {
 		InterfaceBinding original = automatic("10.0.0.6", WLAN0);
 		InterfaceRules selector = rules(GROUP, List.of(WLAN0), List.of(), original);
 		assertThat(selector.automatic(null, false).interfaces()).containsExactly(original);
@@ -163,7 +164,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void shouldUseLinkLocalAddressOnlyUntilThereIsAnother() {
+	void shouldUseLinkLocalAddressOnlyUntilARoutableAddressIsAvailable() {
 		InetAddress group = address("ff15::251");
 		LocalInterface early = lan("eth0", false, false, true, "fe80::1");
 		LocalInterface later = lan("eth0", false, false, true, "fe80::1", "fd00::1");
@@ -179,7 +180,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void whenRouteUsesLinkLocalAddressShouldChooseItsInterface() {
+	void whenRouteUsesLinkLocalAddressShouldChooseTheRoutableAddressOfTheSameInterface() {
 		LocalInterface eth0 = lan("eth0", false, false, true, "fe80::1", "fd00::1");
 		InterfaceBindings bindings = rules(address("ff15::251"), List.of(LO, eth0), List.of(), null)
 			.automatic(address("fe80::1"), true);
@@ -187,7 +188,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void whenOnlyOtherAddressFamilyIsAvailableShouldNotFallBackToLoopback() {
+	void whenGroupIsIpv4AndLanIsIpv6OnlyShouldNotFallBackToLoopback() {
 		LocalInterface ipv6 = lan("eth0", false, false, true, "fd00::1");
 		InterfaceBindings bindings = rules(GROUP, List.of(LO, ipv6), List.of(), null).automatic(null, true);
 		assertThat(bindings.interfaces()).isEmpty();
@@ -200,7 +201,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void whenThereAreManyInterfacesShouldListOnlyFirstTen() {
+	void errorMessageShouldListAtMostTenInterfaces() {
 		List<LocalInterface> many = IntStream.range(0, 15)
 			.mapToObj((i) -> lan("veth" + i, false, false, true, "fe80::" + i))
 			.toList();
@@ -212,7 +213,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void whenAddressIsAddedShouldKeepTheCurrentOne() {
+	void whenInterfaceGainsAnAddressShouldKeepUsingTheCurrentAddress() {
 		InterfaceBinding used = configured("10.0.0.6").get(0);
 		InterfaceBindings bindings = rules(GROUP, List.of(WLAN0), List.of(used), null)
 			.configured(List.of("10.0.0.0/8"));
@@ -245,7 +246,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void whenInterfaceIsMissingShouldListAvailableOnes() {
+	void whenConfiguredInterfaceIsMissingErrorShouldListTheAvailableInterfaces() {
 		InterfaceBindings bindings = select("eth0", "eth7");
 		assertThat(bindings.interfaces()).extracting(InterfaceBinding::name).containsExactly("eth0");
 		assertThat(bindings.problems()).singleElement()

@@ -21,26 +21,26 @@ class LocalNetworksTests {
 					List.of(IpNetwork.parse("fd78::1/64"), IpNetwork.parse("fd79::2/64"))));
 
 	@Test
-	void whenSourceIsInOneSubnetShouldMatchThatInterface() {
+	void senderInTheSubnetOfOneInterfaceShouldMatchOnlyThatInterface() {
 		assertThat(this.networks.mayComeFrom(2, IpLiteral.parse("fd77::9"))).isTrue();
 		assertThat(this.networks.mayComeFrom(3, IpLiteral.parse("fd77::9"))).isFalse();
 		assertThat(this.networks.mayComeFrom(3, IpLiteral.parse("fd78::9"))).isTrue();
 	}
 
 	@Test
-	void whenSourceIsInTwoSubnetsShouldMatchEitherInterface() {
+	void senderInASubnetSharedByTwoInterfacesShouldMatchBothInterfaces() {
 		assertThat(this.networks.mayComeFrom(2, IpLiteral.parse("fd79::9"))).isTrue();
 		assertThat(this.networks.mayComeFrom(3, IpLiteral.parse("fd79::9"))).isTrue();
 	}
 
 	@Test
-	void whenSourceIsRoutedShouldMatchAnyInterface() {
+	void senderOutsideAllLocalSubnetsShouldMatchAnyInterface() {
 		assertThat(this.networks.mayComeFrom(2, IpLiteral.parse("fd55::9"))).isTrue();
 		assertThat(this.networks.mayComeFrom(3, IpLiteral.parse("fd55::9"))).isTrue();
 	}
 
 	@Test
-	void whenSourceIsLinkLocalShouldMatchItsScope() throws UnknownHostException {
+	void linkLocalSenderShouldMatchOnlyTheInterfaceGivenByItsScopeId() throws UnknownHostException {
 		Inet6Address source = Inet6Address.getByAddress(null, IpLiteral.parse("fe80::9").getAddress(), 3);
 		assertThat(this.networks.mayComeFrom(3, source)).isTrue();
 		assertThat(this.networks.mayComeFrom(2, source)).isFalse();

@@ -55,7 +55,7 @@ class ReceiveSocketsTests {
 	}
 
 	@Test
-	void whenSocketKeepsFailingShouldBackOffAndReadOthers() throws IOException {
+	void failingSocketShouldBeRetriedWithBackOffWhileOtherSocketsAreStillRead() throws IOException {
 		AtomicInteger attempts = new AtomicInteger();
 		try (ReceiveSockets sockets = new ReceiveSockets((source) -> Origin.OTHER, (channel, buffer) -> {
 			if (channel == this.broken) {
@@ -106,7 +106,7 @@ class ReceiveSocketsTests {
 	}
 
 	@Test
-	void whenOneSocketIsBusyShouldReadOthersFairly() throws IOException {
+	void whenOneSocketIsFloodedShouldStillReadTheOtherSockets() throws IOException {
 		try (ReceiveSockets sockets = new ReceiveSockets((source) -> Origin.OTHER)) {
 			sockets.add(this.broken, Arrival.GROUP, (source) -> true);
 			for (int i = 0; i < 200; i++) {
@@ -122,7 +122,7 @@ class ReceiveSocketsTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 100, 1400 })
-	void shouldReportOverloadOnlyIfBufferWasFull(int bytes) throws IOException {
+	void shouldReportOverloadOnlyIfTheSocketReceiveBufferWasFull(int bytes) throws IOException {
 		this.healthy.setOption(StandardSocketOptions.SO_RCVBUF, 128 * 1024);
 		ByteBuffer buffer = ByteBuffer.allocate(1200);
 		try (ReceiveSockets sockets = new ReceiveSockets((source) -> Origin.OTHER)) {
