@@ -15,7 +15,7 @@ class BackoffTests {
 	private final Backoff backoff = new Backoff(Duration.ofMillis(20), Duration.ofMillis(100), new SplittableRandom(7));
 
 	@Test
-	void delayShouldDoubleUpToMaximumWithJitterOfAtMostHalf() {
+	void delayShouldDoubleUpToTheMaximumWithAtMostFiftyPercentJitter() {
 		for (long longest : new long[] { 20, 40, 80, 100, 100, 100 }) {
 			long nanos = Duration.ofMillis(longest).toNanos();
 			assertThat(this.backoff.nextNanos()).isBetween(nanos / 2, nanos);

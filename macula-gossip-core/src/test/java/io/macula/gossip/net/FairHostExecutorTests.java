@@ -13,8 +13,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link FairHostExecutor}. The tests run the started tasks themselves, so they
- * control when each permit is released.
+ * Tests for {@link FairHostExecutor}. Tasks are handed to a queue instead of a thread
+ * pool. Each test runs the queued tasks itself, and so controls when their permits are
+ * released.
  */
 class FairHostExecutorTests {
 
@@ -31,7 +32,7 @@ class FairHostExecutorTests {
 	private final FairHostExecutor executor = new FairHostExecutor(this.running::add, 4, 10, this.now::get);
 
 	@Test
-	void shouldLimitHostToHalfOfPermitsAndScheduleFairly() {
+	void oneBusyHostShouldUseAtMostHalfOfThePermitsSoThatOtherHostsCanRun() {
 		for (int i = 0; i < 5; i++) {
 			submit("noisy" + i, "noisy", false, true);
 		}
@@ -39,13 +40,13 @@ class FairHostExecutorTests {
 		submit("a", "a", false, true);
 		assertThat(this.running).hasSize(3);
 		submit("b", "b", false, true);
-		assertThat(this.running).as("the fourth permit is reserved for known hosts").hasSize(3);
+		assertThat(this.running).as("tasks for unknown hosts use only three of the four permits, because one is reserved for known hosts").hasSize(3);
 		finishAll();
 		assertThat(this.done).containsExactly("noisy0", "noisy1", "a", "noisy2", "b", "noisy3", "noisy4");
 	}
 
 	@Test
-	void whenHostIsKnownShouldGetPermitDespiteQueue() {
+	void taskForAKnownHostShouldStartAheadOfQueuedTasksForUnknownHosts() {
 		for (int i = 0; i < 9; i++) {
 			submit("unreachable" + i, "host" + i, false, false);
 		}
@@ -55,7 +56,7 @@ class FairHostExecutorTests {
 	}
 
 	@Test
-	void whenHostDidNotRespondShouldDeprioritizeItForAMinuteOrUntilItResponds() {
+	void whenHostDidNotRespondShouldGiveItsTasksLowerPriority() {
 		submit("first", "slow", false, false);
 		finishAll();
 		for (int i = 0; i < 2; i++) {
@@ -69,7 +70,7 @@ class FairHostExecutorTests {
 	}
 
 	@Test
-	void whenPenaltyExpiresShouldScheduleHostNormally() {
+	void unresponsiveHostShouldRegainNormalPriorityAfterAMinute() {
 		submit("first", "slow", false, false);
 		finishAll();
 		this.now.addAndGet(MINUTE);

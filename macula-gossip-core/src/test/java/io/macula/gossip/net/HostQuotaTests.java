@@ -15,7 +15,7 @@ class HostQuotaTests {
 	private final HostQuota quota = new HostQuota(8, 2);
 
 	@Test
-	void shouldLimitHostToItsQuotaUntilReleased() throws Exception {
+	void hostAtItsQuotaShouldGetNoPermitUntilItReleasesAPermit() throws Exception {
 		assertThat(acquire("10.0.0.1", 5)).isEqualTo(2);
 		assertThat(acquire("10.0.0.2", 5)).isEqualTo(2);
 		this.quota.release(InetAddress.getByName("10.0.0.1"));
@@ -23,7 +23,7 @@ class HostQuotaTests {
 	}
 
 	@Test
-	void shouldNotExceedTotalLimit() throws Exception {
+	void permitsOfAllHostsTogetherShouldNotExceedTheTotalLimit() throws Exception {
 		for (int i = 1; i <= 4; i++) {
 			assertThat(acquire("10.0.0." + i, 2)).isEqualTo(2);
 		}
@@ -35,7 +35,7 @@ class HostQuotaTests {
 	}
 
 	@Test
-	void shouldLimitIpv6NetworkToHalfOfTotal() throws Exception {
+	void oneIpv6NetworkShouldGetAtMostHalfOfAllPermits() throws Exception {
 		int acquired = 0;
 		for (int i = 1; i <= 8; i++) {
 			acquired += acquire("2001:db8::" + i, 1);

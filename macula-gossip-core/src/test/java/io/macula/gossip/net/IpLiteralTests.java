@@ -17,7 +17,7 @@ class IpLiteralTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "10.0.0.1", "::1", "::", "1::", "fdaa:0:1::2", "1::2:0:0:3:4", "1:0:0:2::3",
 			"1:2:3:4:5:6:0:8" })
-	void whenFormattingShouldUseTheShortestForm(String text) {
+	void formatShouldUseTheShortestNotationOfAnAddress(String text) {
 		assertThat(IpLiteral.format(IpLiteral.parse(text))).isEqualTo(text);
 	}
 
@@ -42,7 +42,7 @@ class IpLiteralTests {
 			"1:2:3:4:5:6:7:8:9", "1::2:3:4:5:6:7:8", "12345::", "::1.2.3.4.5", "::1.2.3", "1.2.3.4::", "::1.2.3.4:5",
 			"1:2:3:4:5:6:7:1.2.3.4", "fe80::1%", "fe80::1%no-such7", "fe80::1%1%1", "::\u0661", "-1::", "+1::",
 			"example:", "a.example:1", "0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0:0" })
-	void whenTextIsNotALiteralShouldRejectItWithoutLookUp(String text) {
+	void whenTextIsNotAnIpAddressShouldRejectItWithoutADnsLookUp(String text) {
 		assertThat(IpLiteral.parse(text)).isNull();
 	}
 

@@ -61,7 +61,7 @@ class SocketsTests {
 	}
 
 	@Test
-	void whenFirstConnectGetsNoResponseShouldTryAnotherSocket() throws Exception {
+	void whenFirstConnectionAttemptGetsNoResponseShouldRetryWithANewSocket() throws Exception {
 		CompletableFuture<Socket> connected = CompletableFuture.supplyAsync(() -> connect(10_000));
 		Socket first = this.created.take();
 		Socket second = this.created.take();
@@ -77,14 +77,14 @@ class SocketsTests {
 	}
 
 	@Test
-	void whenNoConnectGetsResponseShouldCloseAllSockets() {
+	void whenAllConnectionAttemptsTimeOutShouldCloseAllSockets() {
 		assertThatExceptionOfType(SocketTimeoutException.class)
 			.isThrownBy(() -> Sockets.connect(this.address, 300, this.created::add));
 		assertThat(this.created).hasSizeGreaterThan(1).allMatch(Socket::isClosed);
 	}
 
 	@Test
-	void whenSocketIsClosedWhileConnectingShouldAbort() {
+	void whenSocketIsClosedWhileConnectingShouldFailWithoutRetrying() {
 		assertThatIOException().isThrownBy(() -> Sockets.connect(this.address, 10_000, (socket) -> {
 			this.created.add(socket);
 			QuietClose.close(socket);
