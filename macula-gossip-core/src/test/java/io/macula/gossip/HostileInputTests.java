@@ -23,8 +23,8 @@ import org.junit.platform.commons.support.ReflectionSupport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the parser of each fuzz test on hostile inputs, without the fuzzer. No input may
- * take long to parse.
+ * Feeds hostile inputs to every parser that has a fuzz test, without using the fuzzer.
+ * Each input must be parsed within {@link #MAX_PARSE_TIME}.
  */
 @Timeout(value = 3, unit = TimeUnit.HOURS)
 @Tag("slow")
@@ -32,15 +32,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 class HostileInputTests {
 
 	/**
-	 * Number of inputs per parser.
+	 * Number of hostile inputs that each parser is given.
 	 */
 	private static final long INPUTS_PER_PARSER = Long.getLong("gossip.inputs", 1000);
 
 	private static final boolean LONG_RUN = INPUTS_PER_PARSER >= 1_000_000;
 
 	/**
-	 * Maximum time to parse one input. A long run asserts the promised 1 ms. An ordinary
-	 * build allows 20 ms, because its machine may be busy.
+	 * Maximum time to parse one input. The limit is 1 ms if the test is configured with
+	 * at least a million inputs per parser. An ordinary build allows 20 ms, because the
+	 * build machine may be busy.
 	 */
 	private static final Duration MAX_PARSE_TIME = Duration.ofMillis(LONG_RUN ? 1 : 20);
 
