@@ -72,13 +72,16 @@ class ApplicationImportsTests {
 		}
 		used.retainAll(PUBLIC_TYPES.keySet());
 		assertThat(used).contains("GossipClusterBuilder", "GossipMessenger", "NodeUpEvent", "AtomTerm");
-		assertThat(used).allSatisfy((type) -> assertThat(PUBLIC_TYPES.get(type)).as("package of %s, which a documented snippet uses", type).isIn(PACKAGES));
+		assertThat(used).allSatisfy(
+				(type) -> assertThat(PUBLIC_TYPES.get(type)).as("package of %s, which a documented snippet uses", type)
+					.isIn(PACKAGES));
 	}
 
 	@Test
 	void packagesOutsideThePublicApiShouldBeMarkedInternal() {
 		assertThat(PUBLIC_TYPES).hasSizeGreaterThan(50);
-		PUBLIC_TYPES.forEach((type, name) -> assertThat(isInternal(name)).as("the package of %s.%s is marked @Internal only if it is not public API", name, type)
+		PUBLIC_TYPES.forEach((type, name) -> assertThat(isInternal(name))
+			.as("the package of %s.%s is marked @Internal only if it is not public API", name, type)
 			.isEqualTo(!PACKAGES.contains(name)));
 	}
 

@@ -67,10 +67,11 @@ class PublishedPomsTests {
 
 	@Test
 	void publishedModulesShouldDependOnlyOnSpringBoot() {
-		published().forEach((name, pom) -> assertThat(dependencies(pom)).as("group IDs of the required dependencies of %s", name)
-			.isNotEmpty()
-			.allMatch((group) -> List.of("io.macula", "org.springframework", "org.springframework.boot")
-				.contains(group)));
+		published().forEach(
+				(name, pom) -> assertThat(dependencies(pom)).as("group IDs of the required dependencies of %s", name)
+					.isNotEmpty()
+					.allMatch((group) -> List.of("io.macula", "org.springframework", "org.springframework.boot")
+						.contains(group)));
 	}
 
 	@Test

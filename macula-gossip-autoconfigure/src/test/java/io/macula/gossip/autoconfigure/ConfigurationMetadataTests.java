@@ -45,7 +45,8 @@ class ConfigurationMetadataTests {
 	@Test
 	void everyPropertyDescriptionShouldBeASentence() {
 		assertThat(list("properties")).hasSizeGreaterThan(13)
-			.allSatisfy((property) -> assertThat((String) property.get("description")).as("description of property %s", property.get("name"))
+			.allSatisfy((property) -> assertThat((String) property.get("description"))
+				.as("description of property %s", property.get("name"))
 				.isNotBlank()
 				.endsWith(".")
 				.doesNotStartWith("The ")
@@ -114,7 +115,8 @@ class ConfigurationMetadataTests {
 		assertThat(gossipProperties()).filteredOn((property) -> property.get("defaultValue") == null)
 			.filteredOn((property) -> !isCollection(property) && property.get("deprecation") == null)
 			.isNotEmpty()
-			.allSatisfy((property) -> assertThat((String) property.get("description")).as("description of property %s", property.get("name"))
+			.allSatisfy((property) -> assertThat((String) property.get("description"))
+				.as("description of property %s", property.get("name"))
 				.containsIgnoringCase("if not set")
 				.doesNotContain("By default"));
 	}
@@ -122,7 +124,8 @@ class ConfigurationMetadataTests {
 	@Test
 	void everyGroupDescriptionShouldBeASentence() {
 		assertThat(list("groups")).hasSizeGreaterThan(4)
-			.allSatisfy((group) -> assertThat((String) group.get("description")).as("description of property group %s", group.get("name"))
+			.allSatisfy((group) -> assertThat((String) group.get("description"))
+				.as("description of property group %s", group.get("name"))
 				.isNotBlank()
 				.endsWith("."));
 	}

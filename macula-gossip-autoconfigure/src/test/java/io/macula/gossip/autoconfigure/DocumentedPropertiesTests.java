@@ -74,7 +74,9 @@ class DocumentedPropertiesTests {
 			.forEach((row) -> documented.put(row.group(1).replace(".*", ""), row.group(2).strip()));
 		Map<String, Object> defaults = properties("@.defaultValue", "defaultValue");
 		assertThat(documented.keySet()).isEqualTo(properties("!@.deprecation", "name").keySet());
-		defaults.forEach((name, value) -> assertThat(documented).as("properties.md shows the actual default of %s", name).containsEntry(name, "`" + value + "`"));
+		defaults
+			.forEach((name, value) -> assertThat(documented).as("properties.md shows the actual default of %s", name)
+				.containsEntry(name, "`" + value + "`"));
 	}
 
 	@Test

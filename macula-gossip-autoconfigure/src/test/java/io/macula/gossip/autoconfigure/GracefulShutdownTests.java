@@ -44,7 +44,8 @@ class GracefulShutdownTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "SERVLET", "REACTIVE" })
-	void whenShuttingDownShouldLeaveTheClusterOnlyAfterHttpRequestsHaveFinished(WebApplicationType type) throws Exception {
+	void whenShuttingDownShouldLeaveTheClusterOnlyAfterHttpRequestsHaveFinished(WebApplicationType type)
+			throws Exception {
 		try (ConfigurableApplicationContext prices = start(WebApplicationType.NONE, PRICES.value());
 				ConfigurableApplicationContext orders = start(type, "orders@127.0.0.1")) {
 			GossipClusterService other = prices.getBean(GossipClusterService.class);

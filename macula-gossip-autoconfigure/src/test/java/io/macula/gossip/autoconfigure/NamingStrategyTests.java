@@ -70,7 +70,8 @@ class NamingStrategyTests {
 	@MethodSource("converters")
 	void whenTypeUsesJsonAnySetterOrJsonUnwrappedShouldAcceptUndeclaredFields(GossipMessageConverter converter) {
 		assertThat(((Open) converter.read(json("{'other':1}"), Open.class)).rest).containsKey("other");
-		assumeThat(PackageVersion.VERSION.getMinorVersion()).as("Jackson is 3.1 or later, which @JsonUnwrapped requires (see docs/messages.md)")
+		assumeThat(PackageVersion.VERSION.getMinorVersion())
+			.as("Jackson is 3.1 or later, which @JsonUnwrapped requires (see docs/messages.md)")
 			.isPositive();
 		assertThat(((Wrapper) converter.read(json("{'firstName':'Ada'}"), Wrapper.class)).customer).isNotNull();
 	}

@@ -140,7 +140,8 @@ class PropertyBindingTests {
 		this.contextRunner.withPropertyValues(this.bound.values().stream().map(Bound::pair).toArray(String[]::new))
 			.run((context) -> {
 				assertThat(context).hasNotFailed();
-				this.bound.forEach((name, property) -> assertThat(property.read().apply(context)).as("effective value of property %s", name)
+				this.bound.forEach((name, property) -> assertThat(property.read().apply(context))
+					.as("effective value of property %s", name)
 					.isEqualTo(property.expected()));
 			});
 	}

@@ -46,14 +46,16 @@ class ThreadsTests {
 	void whenVirtualThreadsAreEnabledShouldUsePlatformThreadsOnlyForNetworkIo() {
 		Set<String> platform = threadsOf(this.contextRunner.withPropertyValues("spring.threads.virtual.enabled=true"));
 		assertThat(this.seen).containsOnlyKeys("listener", "handler", "answer")
-			.allSatisfy((what, thread) -> assertThat(thread).as("thread that ran the %s callback", what).startsWith("VirtualThread"));
+			.allSatisfy((what, thread) -> assertThat(thread).as("thread that ran the %s callback", what)
+				.startsWith("VirtualThread"));
 		assertThat(platform).containsExactly("gossip-default-network", "gossip-default-receive", "macula-epmd");
 	}
 
 	@Test
 	void whenVirtualThreadsAreDisabledShouldUsePlatformThreads() {
 		Set<String> platform = threadsOf(this.contextRunner);
-		assertThat(this.seen).allSatisfy((what, thread) -> assertThat(thread).as("thread that ran the %s callback", what).startsWith("Thread"));
+		assertThat(this.seen).allSatisfy(
+				(what, thread) -> assertThat(thread).as("thread that ran the %s callback", what).startsWith("Thread"));
 		assertThat(platform).contains("gossip-default-handler", "gossip-default-receive", "gossip-link");
 	}
 

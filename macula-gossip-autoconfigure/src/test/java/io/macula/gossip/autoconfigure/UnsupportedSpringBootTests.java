@@ -24,7 +24,8 @@ class UnsupportedSpringBootTests {
 	@Test
 	void whenSpringBootIsTooOldShouldReportTheVersionNeeded() throws Exception {
 		Path jars = Path.of("target", "old-boot").toAbsolutePath();
-		assertThat(jars).as("Maven has copied the Spring Boot 3.4 jars to target/old-boot (process-test-resources phase)")
+		assertThat(jars)
+			.as("Maven has copied the Spring Boot 3.4 jars to target/old-boot (process-test-resources phase)")
 			.isNotEmptyDirectory();
 		String classPath = String.join(File.pathSeparator, location(GossipAutoConfiguration.class),
 				location(GossipClusterService.class), location(Application.class), jars + File.separator + "*");

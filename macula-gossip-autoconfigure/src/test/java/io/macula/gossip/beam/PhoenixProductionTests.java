@@ -68,7 +68,8 @@ class PhoenixProductionTests {
 	}
 
 	@Test
-	void whenApplicationExitsRightAfterStartUpShouldDeliverItsBroadcastsInOrder(CapturedOutput output) throws Exception {
+	void whenApplicationExitsRightAfterStartUpShouldDeliverItsBroadcastsInOrder(CapturedOutput output)
+			throws Exception {
 		ElixirNode elixir = startPhoenix();
 		ConfigurableApplicationContext tool = this.cluster.start("a", Tool.class, LISTED);
 		assertThat(tool.getBean(Tool.class).sum).succeedsWithin(TIMEOUT).isEqualTo(3);

@@ -74,7 +74,8 @@ class CachingDecoderTests {
 		}
 		assertThat(varied).isGreaterThan(3);
 		signed.decode(other, other.length);
-		assertThat(verified).as("many announcements from one node do not evict a second node's cached announcement").hasSize(2 + varied);
+		assertThat(verified).as("many announcements from one node do not evict a second node's cached announcement")
+			.hasSize(2 + varied);
 		signed.decode(first, first.length);
 		assertThat(verified).as("only a node's latest announcement is cached").hasSize(3 + varied);
 	}

@@ -86,7 +86,8 @@ class BeamInteropTests {
 
 	@ParameterizedTest(name = "{0}, secret \"{1}\", hidden {2}")
 	@MethodSource("clusters")
-	void jvmAndBeamNodesShouldDetectEachOthersJoinsAndDepartures(Protocol protocol, String secret, boolean hidden) throws Exception {
+	void jvmAndBeamNodesShouldDetectEachOthersJoinsAndDepartures(Protocol protocol, String secret, boolean hidden)
+			throws Exception {
 		GossipClusterService jvm = jvm(protocol, secret, hidden, this.cluster.epmdPort());
 		jvm.start();
 		BeamPeer.Settings settings = settings(protocol, secret);
@@ -152,8 +153,8 @@ class BeamInteropTests {
 	@Tag("once")
 	@ParameterizedTest(name = "{0}, hidden {1}")
 	@CsvSource({ "MACULA, true", "MACULA, false", "LIBCLUSTER, true", "LIBCLUSTER, false" })
-	void whenRestartedBeamNodeLinksBeforeItsFirstAnnouncementBothNodesShouldReportEachOtherUp(Protocol protocol, boolean hidden)
-			throws Exception {
+	void whenRestartedBeamNodeLinksBeforeItsFirstAnnouncementBothNodesShouldReportEachOtherUp(Protocol protocol,
+			boolean hidden) throws Exception {
 		GossipClusterService jvm = jvm(protocol, "hush", hidden, this.cluster.epmdPort());
 		jvm.start();
 		BeamPeer.Settings settings = settings(protocol, "hush");
@@ -173,8 +174,8 @@ class BeamInteropTests {
 	@Tag("once")
 	@ParameterizedTest(name = "{0}, secret \"{1}\", hidden {2}")
 	@MethodSource("clustersWhereBeamNodeRedials")
-	void whenJvmNodeRestartsAfterAKillOrAStopShouldRelinkWithTheBeamNode(Protocol protocol, String secret, boolean hidden)
-			throws Exception {
+	void whenJvmNodeRestartsAfterAKillOrAStopShouldRelinkWithTheBeamNode(Protocol protocol, String secret,
+			boolean hidden) throws Exception {
 		GossipClusterService other = other(protocol);
 		other.start();
 		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM.toString(), settings(protocol, secret))) {

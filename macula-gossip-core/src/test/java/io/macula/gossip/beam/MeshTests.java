@@ -83,7 +83,8 @@ class MeshTests {
 			for (int i = 0; i < JVM_NODES; i++) {
 				String name = name(i);
 				if (!name.equals(neverRestarted.name())) {
-					assertThat(neverRestarted.seen(name)).as("up and down events reported by node %s, which was never restarted", neverRestarted.name())
+					assertThat(neverRestarted.seen(name))
+						.as("up and down events reported by node %s, which was never restarted", neverRestarted.name())
 						.isEqualTo((i < RESTARTS) ? List.of("up " + name, "down LINK_CLOSED " + name, "up " + name)
 								: List.of("up " + name));
 				}

@@ -103,7 +103,8 @@ class ExhaustionTests {
 			ports.forEach(this::awaitLinked);
 		}
 		catch (ConditionTimeoutException ex) {
-			assumeThat(starved.log()).as("the test assumes that the full heap caused no NoClassDefFoundError, because the JVM cannot recover from that error")
+			assumeThat(starved.log())
+				.as("the test assumes that the full heap caused no NoClassDefFoundError, because the JVM cannot recover from that error")
 				.noneMatch((line) -> line.contains("NoClassDefFoundError"));
 			throw ex;
 		}
@@ -114,10 +115,11 @@ class ExhaustionTests {
 
 	private void awaitLinked(int port) {
 		for (JvmPeer peer : this.hosts.peers()) {
-			await().untilAsserted(() -> assertThat(peer.status("of-" + port)).as("health and membership status of node %s", peer)
-				.contains("health UP")
-				.filteredOn((line) -> line.matches("member .* CONNECTED"))
-				.hasSize(2));
+			await().untilAsserted(
+					() -> assertThat(peer.status("of-" + port)).as("health and membership status of node %s", peer)
+						.contains("health UP")
+						.filteredOn((line) -> line.matches("member .* CONNECTED"))
+						.hasSize(2));
 		}
 	}
 
@@ -134,8 +136,10 @@ class ExhaustionTests {
 	private void assertHealthy() {
 		for (JvmPeer peer : this.hosts.peers()) {
 			await().untilAsserted(() -> {
-				assertThat(peer.status("links")).as("health and membership status of node %s", peer).contains("health UP");
-				assertThat(peer.status("heartbeat")).as("health and membership status of node %s", peer).contains("health UP");
+				assertThat(peer.status("links")).as("health and membership status of node %s", peer)
+					.contains("health UP");
+				assertThat(peer.status("heartbeat")).as("health and membership status of node %s", peer)
+					.contains("health UP");
 			});
 		}
 	}

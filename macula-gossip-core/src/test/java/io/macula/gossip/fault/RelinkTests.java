@@ -162,8 +162,12 @@ class RelinkTests {
 			}
 			return null;
 		});
-		assertThat(caughtA.await(20, TimeUnit.SECONDS)).as("node a opens eight connections to the host that never responds").isTrue();
-		assertThat(caughtB.await(20, TimeUnit.SECONDS)).as("node b opens eight connections to the host that never responds").isTrue();
+		assertThat(caughtA.await(20, TimeUnit.SECONDS))
+			.as("node a opens eight connections to the host that never responds")
+			.isTrue();
+		assertThat(caughtB.await(20, TimeUnit.SECONDS))
+			.as("node b opens eight connections to the host that never responds")
+			.isTrue();
 		assertRelinksAfterResets();
 	}
 

@@ -112,9 +112,9 @@ class ThreadErrorTests {
 				Stopwatch thrown = Stopwatch.start();
 				awaitDown(point);
 				if (point.logged) {
-					await().untilAsserted(
-							() -> assertThat(loggedErrors()).as("number of logged errors after an error was injected at %s", point)
-								.isGreaterThan(errorsBefore));
+					await().untilAsserted(() -> assertThat(loggedErrors())
+						.as("number of logged errors after an error was injected at %s", point)
+						.isGreaterThan(errorsBefore));
 				}
 				// The nodes must be linked again, which shows that the error did no
 				// lasting damage

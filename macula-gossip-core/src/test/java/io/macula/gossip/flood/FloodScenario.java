@@ -207,7 +207,8 @@ final class FloodScenario implements AutoCloseable {
 				nextJoin = System.nanoTime() + BETWEEN_NEWCOMERS.toNanos();
 			}
 			peak = peak.peakWith(ResourceUse.now());
-			assertThat(isFullMesh(this.nodes)).as("%s flood: every node stays connected to all other nodes", kind).isTrue();
+			assertThat(isFullMesh(this.nodes)).as("%s flood: every node stays connected to all other nodes", kind)
+				.isTrue();
 			LockSupport.parkNanos(POLL_INTERVAL.toNanos());
 		}
 		peak = peak.peakWith(ResourceUse.afterCollection());
@@ -259,7 +260,8 @@ final class FloodScenario implements AutoCloseable {
 				.isLessThan(MAX_HEAP_RETAINED);
 			assertThat(ResourceUse.now().threads()).as("number of live threads after all floods have ended")
 				.isLessThanOrEqualTo(this.before.threads() + 8);
-			assertThat(ResourceUse.now().descriptors()).as("number of open file descriptors after all floods have ended")
+			assertThat(ResourceUse.now().descriptors())
+				.as("number of open file descriptors after all floods have ended")
 				.isLessThanOrEqualTo(this.before.descriptors() + 8);
 		});
 	}

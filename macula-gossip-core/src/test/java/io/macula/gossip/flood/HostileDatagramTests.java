@@ -44,8 +44,7 @@ class HostileDatagramTests {
 	private static final int MAX_NODES = 50;
 
 	@Test
-	void randomAndMutatedDatagramsShouldNotDisconnectMembersOrFloodTheLog(CapturedOutput output)
-			throws Exception {
+	void randomAndMutatedDatagramsShouldNotDisconnectMembersOrFloodTheLog(CapturedOutput output) throws Exception {
 		try (TestCluster cluster = new TestCluster(); DatagramChannel attacker = Loopback.openSender()) {
 			GossipClusterService open = cluster.node("open@127.0.0.1", (builder) -> builder.maxNodes(MAX_NODES));
 			GossipClusterService keyed = cluster.node("closed@127.0.0.1",

@@ -101,7 +101,8 @@ class NamespaceClusterTests extends NamespaceFixture {
 			for (int i = 0; i < seen.events().size(); i++) {
 				assertThat(seen.events().get(i).what()).as("events alternate between down and up in %s", seen)
 					.isEqualTo((i % 2 == 0) ? "down SILENT" : "up");
-				assertThat(seen.events().get(i).at()).as("each event occurs before the deadline for recovering from the packet loss: %s", seen)
+				assertThat(seen.events().get(i).at())
+					.as("each event occurs before the deadline for recovering from the packet loss: %s", seen)
 					.isLessThan(healed + HostCluster.UP_WITHIN.toMillis());
 			}
 		}

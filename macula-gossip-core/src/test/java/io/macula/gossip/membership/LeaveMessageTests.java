@@ -122,7 +122,8 @@ class LeaveMessageTests {
 		assertThat(receiveAnnouncement(A, 2)).isEqualTo(AnnouncementOutcome.LEFT);
 		receiveAnnouncement(c, 2);
 		receiveLeave(c, WALL_CLOCK, WALL_CLOCK, 2);
-		assertThat(receiveAnnouncement(A, 3)).as("the node that left first can rejoin at once, because only the two latest leave messages are remembered")
+		assertThat(receiveAnnouncement(A, 3))
+			.as("the node that left first can rejoin at once, because only the two latest leave messages are remembered")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(receiveAnnouncement(b, 3)).isEqualTo(AnnouncementOutcome.LEFT);
 	}

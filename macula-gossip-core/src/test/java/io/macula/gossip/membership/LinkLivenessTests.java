@@ -51,7 +51,8 @@ class LinkLivenessTests {
 			.as("the first announcement after the link closed triggers a dial")
 			.containsExactly(now + 10);
 		this.membership.connectFailed(A, "refused", nanos(now + 10));
-		assertThat(dialTimesWhileAnnouncing(now + 20, now + 2000)).as("after a successful link, the redial back-off restarts from its shortest delay")
+		assertThat(dialTimesWhileAnnouncing(now + 20, now + 2000))
+			.as("after a successful link, the redial back-off restarts from its shortest delay")
 			.singleElement()
 			.satisfies((at) -> assertThat(at - now).isBetween(750L, 1600L));
 	}

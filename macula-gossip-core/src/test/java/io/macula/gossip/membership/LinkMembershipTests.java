@@ -260,9 +260,12 @@ class LinkMembershipTests {
 			}
 		}
 		assertThat(attempts.get(0)).as("time of the first redial, in ms").isBetween(850L, 1700L);
-		assertThat(attempts).as("redials continue with back-off until the forget-after timeout expires").hasSizeBetween(4, 7);
+		assertThat(attempts).as("redials continue with back-off until the forget-after timeout expires")
+			.hasSizeBetween(4, 7);
 		assertThat(attempts.get(attempts.size() - 1)).isLessThanOrEqualTo(30_100L);
-		assertThat(this.membership.view().member(A)).as("the node is removed from the membership table after the last redial").isNull();
+		assertThat(this.membership.view().member(A))
+			.as("the node is removed from the membership table after the last redial")
+			.isNull();
 	}
 
 	@Test

@@ -33,7 +33,8 @@ class LocalHealthBoundaryTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenProcessPausesForOverTwoIntervalsShouldPostponeFailureDetectionWhicheverThreadResumesFirst(boolean announcementsOnly) {
+	void whenProcessPausesForOverTwoIntervalsShouldPostponeFailureDetectionWhicheverThreadResumesFirst(
+			boolean announcementsOnly) {
 		long now = START + 2 * INTERVAL + 1;
 		LocalHealth tickFirst = new LocalHealth(INTERVAL, announcementsOnly, START);
 		tickFirst.ticked(now, now);
@@ -85,11 +86,13 @@ class LocalHealthBoundaryTests {
 		health.ticked(stalledAt, stalledAt);
 		assertThat(health.detectFrom()).isEqualTo(stalledAt + INTERVAL / 2);
 		health.receiverPolled(stalledAt + INTERVAL);
-		assertThat(health.detectFrom()).as("failure detection waits half an interval, so that the receiver thread can read queued datagrams")
+		assertThat(health.detectFrom())
+			.as("failure detection waits half an interval, so that the receiver thread can read queued datagrams")
 			.isEqualTo(stalledAt + INTERVAL + INTERVAL / 2);
 		health.receiverPolled(stalledAt + INTERVAL + 1);
 		health.ticked(stalledAt + INTERVAL + 1, stalledAt + INTERVAL + 1);
-		assertThat(health.detectFrom()).as("failure detection is not postponed further once the receiver thread runs again")
+		assertThat(health.detectFrom())
+			.as("failure detection is not postponed further once the receiver thread runs again")
 			.isEqualTo(stalledAt + INTERVAL + INTERVAL / 2);
 	}
 

@@ -50,7 +50,8 @@ class LocalHealthTests {
 			membership.tick(nanos(tick));
 			last = tick;
 		}
-		assertThat(this.effects).as("the silent node is reported down within %d ms", last).contains("down a@host " + reason(mode));
+		assertThat(this.effects).as("the silent node is reported down within %d ms", last)
+			.contains("down a@host " + reason(mode));
 	}
 
 	@ParameterizedTest

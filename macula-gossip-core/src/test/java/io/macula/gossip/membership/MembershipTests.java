@@ -63,7 +63,8 @@ class MembershipTests {
 		assertThat(state(A)).isEqualTo(NodeState.DISCOVERED);
 		assertThat(this.membership.view().member(A).downCause()).isEqualTo("no announcement for 5000 ms");
 		tickEvery500Until(34_500);
-		assertThat(this.membership.view().member(A)).as("a down node stays in the membership table until the forget-after timeout expires")
+		assertThat(this.membership.view().member(A))
+			.as("a down node stays in the membership table until the forget-after timeout expires")
 			.isNotNull();
 		tickEvery500Until(35_000);
 		assertThat(this.membership.view().member(A)).isNull();

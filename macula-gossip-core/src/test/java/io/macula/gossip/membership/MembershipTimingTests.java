@@ -87,7 +87,9 @@ class MembershipTimingTests {
 		receiveAnnouncement(1);
 		this.membership.connectFailed(A, "refused", 1);
 		this.membership.tick(LIMITS.forgetAfter().toNanos());
-		assertThat(connects()).as("the node is dialled once for its announcement, and is not redialled when the forget-after timeout expires").isOne();
+		assertThat(connects())
+			.as("the node is dialled once for its announcement, and is not redialled when the forget-after timeout expires")
+			.isOne();
 		assertThat(this.membership.view().size())
 			.as("the node stays listed because it announced itself after the link closed")
 			.isOne();
@@ -244,9 +246,12 @@ class MembershipTimingTests {
 		this.membership.announcementReceived(A, other, 0, 2);
 		assertThat(source()).isEqualTo(other);
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 3);
-		assertThat(source()).as("a linked node has no UDP source address until it announces itself from the IP address of its link").isNull();
+		assertThat(source())
+			.as("a linked node has no UDP source address until it announces itself from the IP address of its link")
+			.isNull();
 		receiveAnnouncement(4);
-		assertThat(source()).as("an announcement from the IP address of the link sets the node's UDP source address").isEqualTo(SOURCE);
+		assertThat(source()).as("an announcement from the IP address of the link sets the node's UDP source address")
+			.isEqualTo(SOURCE);
 	}
 
 	@Test

@@ -89,7 +89,8 @@ class PublishedMetadataTests {
 			}
 			many.announcementReceived(A, new InetSocketAddress(ADDRESS, 45892), 0, nanos(now));
 			many.tick(nanos(now));
-			assertThat(this.effects.contains("probe a@host {}")).as("a node that sends no metadata is first probed at 5000 ms (current time: %d ms)", now)
+			assertThat(this.effects.contains("probe a@host {}"))
+				.as("a node that sends no metadata is first probed at 5000 ms (current time: %d ms)", now)
 				.isEqualTo(now >= 5000);
 		}
 		this.effects.clear();
@@ -183,7 +184,8 @@ class PublishedMetadataTests {
 		for (int now = 120; now <= 500; now += 190) {
 			fast.tick(nanos(now));
 			fast.probeAnswered(A, nanos(now + 1));
-			assertThat(this.effects.contains("up a@host {}")).as("a node that sends no metadata is first reported up at 500 ms (current time: %d ms)", now)
+			assertThat(this.effects.contains("up a@host {}"))
+				.as("a node that sends no metadata is first reported up at 500 ms (current time: %d ms)", now)
 				.isEqualTo(now == 500);
 		}
 	}

@@ -177,7 +177,8 @@ class ReconnectTests {
 		receiveAnnouncement(RESTARTED_SOURCE, LOST_AT + 1001);
 		this.effects.clear();
 		this.membership.connectFailed(A, "the proof came late, and nothing listens there", nanos(LOST_AT + 1010));
-		assertThat(this.effects).as("a failure reported for an already refused dial triggers no immediate redial").isEmpty();
+		assertThat(this.effects).as("a failure reported for an already refused dial triggers no immediate redial")
+			.isEmpty();
 		this.membership.tick(nanos(LOST_AT + 1010 + 749));
 		assertThat(this.effects).as("no redial starts within half an interval of the failure").isEmpty();
 		this.membership.tick(nanos(LOST_AT + 1010 + 1510));

@@ -132,7 +132,8 @@ class MessageCodecTests {
 
 	@ParameterizedTest
 	@MethodSource("mismatches")
-	void whenValueCannotBeConvertedToRequestedTypeShouldThrowUnreadableMessageException(Object sent, Type type, String reason) {
+	void whenValueCannotBeConvertedToRequestedTypeShouldThrowUnreadableMessageException(Object sent, Type type,
+			String reason) {
 		assertThatExceptionOfType(UnreadableMessageException.class)
 			.isThrownBy(() -> this.codec.read(this.codec.write(sent, true), type))
 			.withMessageContaining(reason);

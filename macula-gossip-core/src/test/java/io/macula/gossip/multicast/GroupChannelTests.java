@@ -136,7 +136,8 @@ class GroupChannelTests {
 				throw new AssertionError("Received a datagram before the interface was activated");
 			});
 			channel.activate();
-			assertThat(receive(channel).text()).as("a datagram that arrived before activate() was called is delivered after the call")
+			assertThat(receive(channel).text())
+				.as("a datagram that arrived before activate() was called is delivered after the call")
 				.isEqualTo("hello");
 			assertThat(channel.interfaces()).hasSize(1);
 		}

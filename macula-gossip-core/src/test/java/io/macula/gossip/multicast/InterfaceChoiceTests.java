@@ -33,7 +33,8 @@ class InterfaceChoiceTests {
 			"eth0, Microsoft Hyper-V Network Adapter, Windows 11, false",
 			"eth0, vmxnet3 Ethernet Adapter, Windows 11, false",
 			"eth4, VMware Virtual Ethernet Adapter for VMnet8, Windows 11, true" })
-	void shouldDistinguishVirtualNetworkAdaptersFromPhysicalAdapters(String name, String displayName, String system, boolean virtual) {
+	void shouldDistinguishVirtualNetworkAdaptersFromPhysicalAdapters(String name, String displayName, String system,
+			boolean virtual) {
 		assertThat(VirtualAdapters.includes(name, displayName, system)).isEqualTo(virtual);
 	}
 

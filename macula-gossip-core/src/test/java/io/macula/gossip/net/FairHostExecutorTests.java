@@ -40,7 +40,9 @@ class FairHostExecutorTests {
 		submit("a", "a", false, true);
 		assertThat(this.running).hasSize(3);
 		submit("b", "b", false, true);
-		assertThat(this.running).as("tasks for unknown hosts use only three of the four permits, because one is reserved for known hosts").hasSize(3);
+		assertThat(this.running)
+			.as("tasks for unknown hosts use only three of the four permits, because one is reserved for known hosts")
+			.hasSize(3);
 		finishAll();
 		assertThat(this.done).containsExactly("noisy0", "noisy1", "a", "noisy2", "b", "noisy3", "noisy4");
 	}

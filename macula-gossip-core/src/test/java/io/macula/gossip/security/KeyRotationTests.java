@@ -85,7 +85,8 @@ class KeyRotationTests {
 		NAMES.forEach((name) -> restart(name, mode, NEW));
 
 		if (mode == ConnectionMode.DISTRIBUTION) {
-			assertThat(this.handled.sum()).as("messages that the nodes handled during the key rotation").isGreaterThan(1000);
+			assertThat(this.handled.sum()).as("messages that the nodes handled during the key rotation")
+				.isGreaterThan(1000);
 		}
 		String reason = (mode == ConnectionMode.DISTRIBUTION) ? " LINK_CLOSED" : " LEFT";
 		for (NodeRun run : this.allRuns) {
@@ -97,7 +98,8 @@ class KeyRotationTests {
 			}
 			Map<String, Integer> restarts = new TreeMap<>();
 			run.stopsOfOthers.forEach((name, times) -> restarts.put("NodeDownEvent " + name + reason, times));
-			assertThat(downs).as("down events that %s reported between its start and its stop", run.name).isEqualTo(restarts);
+			assertThat(downs).as("down events that %s reported between its start and its stop", run.name)
+				.isEqualTo(restarts);
 		}
 	}
 

@@ -114,11 +114,15 @@ class NamespaceTrustTests {
 		assertThat(beginHandshake("10.78.0", port("all", 4371))).isEqualTo("sok");
 
 		assertThat(names(2, "10.77.0.1", 4369)).contains("name victim at port ");
-		assertThat(names(2, "10.78.0.1", 4369)).as("EPMD's response to a remote host on an interface that is not configured").isEmpty();
-		assertThat(beginHandshake("10.77.0", port("victim", 4369))).isEqualTo("sok");
-		assertThat(beginHandshake("10.78.0", port("victim", 4369))).as("the node's handshake response on an interface that is not configured")
+		assertThat(names(2, "10.78.0.1", 4369))
+			.as("EPMD's response to a remote host on an interface that is not configured")
 			.isEmpty();
-		assertThat(names(1, "10.78.0.1", 4369)).as("EPMD's response to a local client on an interface that is not configured")
+		assertThat(beginHandshake("10.77.0", port("victim", 4369))).isEqualTo("sok");
+		assertThat(beginHandshake("10.78.0", port("victim", 4369)))
+			.as("the node's handshake response on an interface that is not configured")
+			.isEmpty();
+		assertThat(names(1, "10.78.0.1", 4369))
+			.as("EPMD's response to a local client on an interface that is not configured")
 			.contains("name victim at port ");
 		Awaitility.await("the refused connection is logged")
 			.until(() -> victim.log(),

@@ -68,8 +68,11 @@ class SimulatedClusterPropertyTests {
 			.isTrue();
 		cluster.run(DETECTION_TIME);
 		assertThat(cluster.hasConverged()).as("the cluster stays converged after these faults:\n%s", chaos).isTrue();
-		assertThat(cluster.alternationErrors()).as("number of up, down or metadata events published out of order after these faults:\n%s", chaos).isZero();
-		assertThat(cluster.areLinksConsistent()).as("every link is registered on both of its nodes after these faults:\n%s", chaos)
+		assertThat(cluster.alternationErrors())
+			.as("number of up, down or metadata events published out of order after these faults:\n%s", chaos)
+			.isZero();
+		assertThat(cluster.areLinksConsistent())
+			.as("every link is registered on both of its nodes after these faults:\n%s", chaos)
 			.isTrue();
 	}
 
@@ -151,7 +154,8 @@ class SimulatedClusterPropertyTests {
 	}
 
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)
-	void whenHostBecomesUnreachableShouldMarkItsNodeDownWithinTheDetectionTime(@ForAll long seed, @ForAll ConnectionMode mode) {
+	void whenHostBecomesUnreachableShouldMarkItsNodeDownWithinTheDetectionTime(@ForAll long seed,
+			@ForAll ConnectionMode mode) {
 		ClusterSimulation cluster = convergedCluster(seed, mode);
 		int gone = new Chaos(cluster, seed).randomNode();
 		cluster.vanish(gone);
@@ -197,7 +201,8 @@ class SimulatedClusterPropertyTests {
 	}
 
 	@Property(tries = 50, shrinking = ShrinkingMode.OFF)
-	void whenFakeAnnouncementsHaveFilledTheTableShouldStillAdmitRealNodes(@ForAll long seed, @ForAll ConnectionMode mode) {
+	void whenFakeAnnouncementsHaveFilledTheTableShouldStillAdmitRealNodes(@ForAll long seed,
+			@ForAll ConnectionMode mode) {
 		int size = size(seed);
 		ClusterSimulation cluster = new ClusterSimulation(size, mode, size - 1, seed,
 				(at, observer, subject, reason) -> {

@@ -209,7 +209,8 @@ final class SoakScenario implements AutoCloseable {
 		else {
 			this.lateDueToStalls += late.size();
 			assertThat(unexcused)
-				.as("membership events that missed their time limit after '%s' (the last event took %d ms; the limit is %d ms)", change, last, limit - since)
+				.as("membership events that missed their time limit after '%s' (the last event took %d ms; the limit is %d ms)",
+						change, last, limit - since)
 				.isEmpty();
 		}
 	}

@@ -131,12 +131,14 @@ class SoakTests {
 			long later = median(heaps.subList((heaps.size() + 1) / 2, heaps.size()));
 			System.out.printf("%.1f MB of heap in the first half, %.1f in the second, as medians of %d samples%n",
 					earlier / 1048576.0, later / 1048576.0, heaps.size());
-			assertThat(later - earlier).as("growth of the median heap from the first half of the soak test to the second half, in bytes")
+			assertThat(later - earlier)
+				.as("growth of the median heap from the first half of the soak test to the second half, in bytes")
 				.isLessThan(MAX_HEAP_DRIFT);
 		}
 		assertThat(this.scenario.falseDowns()).isZero();
 		assertThat(this.scenario.lateUnderLoss()).isLessThanOrEqualTo(this.scenario.maxLateUnderLoss());
-		assertThat(after.heap() - before.heap()).as("heap growth during the soak test, in bytes").isLessThan(MAX_HEAP_GROWTH);
+		assertThat(after.heap() - before.heap()).as("heap growth during the soak test, in bytes")
+			.isLessThan(MAX_HEAP_GROWTH);
 		assertThat(after.threads()).as("number of live threads at the end of the soak test")
 			.isLessThanOrEqualTo(before.threads() + MAX_EXTRA_THREADS);
 		assertThat(after.descriptors()).as("number of open file descriptors at the end of the soak test")

@@ -164,7 +164,8 @@ class ElectionLoopTests {
 
 	@ParameterizedTest
 	@CsvSource({ "false,false,0", "true,false,1", "true,true,1" })
-	void whenALeaderOnlyCallIsSkippedShouldWarnOnlyIfTheLeaderWasDown(boolean down, boolean leadsMeanwhile, int warnings) {
+	void whenALeaderOnlyCallIsSkippedShouldWarnOnlyIfTheLeaderWasDown(boolean down, boolean leadsMeanwhile,
+			int warnings) {
 		start(1, A);
 		this.responses.put(A, claim(1, true, A));
 		run(10);

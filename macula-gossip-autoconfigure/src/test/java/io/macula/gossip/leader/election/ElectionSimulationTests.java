@@ -194,7 +194,9 @@ class ElectionSimulationTests {
 				}
 				cluster.run(SETTLE, NOTHING);
 				List<SimulatedElection.Node> leaders = cluster.leaders();
-				assertThat(leaders).as("there is one leader if any node reaches a majority, and none otherwise; nodes: %s", cluster.nodes())
+				assertThat(leaders)
+					.as("there is one leader if any node reaches a majority, and none otherwise; nodes: %s",
+							cluster.nodes())
 					.hasSize(cluster.nodes().stream().anyMatch((node) -> cluster.reach(node) > size / 2) ? 1 : 0);
 				cluster.run(Duration.ofSeconds(2), () -> assertThat(cluster.working()).isEqualTo(leaders));
 			}
@@ -309,7 +311,8 @@ class ElectionSimulationTests {
 				}
 				cluster.run(SETTLE, NOTHING);
 				for (SimulatedElection.Node node : cluster.nodes()) {
-					assertThat(cluster.leaders()).as("each node has exactly one leader that serves its environment; nodes: %s", cluster.nodes())
+					assertThat(cluster.leaders())
+						.as("each node has exactly one leader that serves its environment; nodes: %s", cluster.nodes())
 						.filteredOn(
 								(leader) -> node.environment.isEmpty() ? leader.name().equals(cluster.leaderAt(node))
 										: leader.environment.isEmpty() || leader.environment.equals(node.environment))
@@ -438,7 +441,8 @@ class ElectionSimulationTests {
 		cluster.nodes().stream().collect(Collectors.groupingBy((node) -> node.side)).values().forEach((side) -> {
 			List<SimulatedElection.Node> leaders = cluster.leaders().stream().filter(side::contains).toList();
 			boolean expected = side.size() >= minimum && side.stream().anyMatch((node) -> node.ready);
-			assertThat(leaders).as("the partition %s has one leader if it has a quorum and a ready node, and none otherwise", side)
+			assertThat(leaders)
+				.as("the partition %s has one leader if it has a quorum and a ready node, and none otherwise", side)
 				.hasSize(expected ? 1 : 0)
 				.allMatch((leader) -> leader.ready);
 			assertThat(side).extracting(cluster::leaderAt).containsOnly(expected ? leaders.get(0).name() : null);

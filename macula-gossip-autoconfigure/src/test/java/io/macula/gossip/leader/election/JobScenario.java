@@ -160,7 +160,8 @@ final class JobScenario {
 			int granted = node.timesGranted;
 			node.rename(2 + this.random.nextInt(8));
 			this.application.run(4_000);
-			assertThat(node.timesGranted).as("a follower does not become leader when its node name changes").isEqualTo(granted);
+			assertThat(node.timesGranted).as("a follower does not become leader when its node name changes")
+				.isEqualTo(granted);
 		}
 	}
 

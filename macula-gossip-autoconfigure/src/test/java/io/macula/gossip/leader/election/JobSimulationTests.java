@@ -60,7 +60,8 @@ class JobSimulationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "20000,23000,0", "60000,33000,1" })
-	void whenAJobIsRenamedNewLeaderShouldWaitUntilTheOldJobEndsOrHandoverTimesOut(long duration, long begin, int warnings) {
+	void whenAJobIsRenamedNewLeaderShouldWaitUntilTheOldJobEndsOrHandoverTimesOut(long duration, long begin,
+			int warnings) {
 		SimulatedJob export = new SimulatedJob("export", SimulatedJob.Kind.FIXED_DELAY, 100_000, duration);
 		SimulatedInstance old = start(export);
 		SimulatedInstance renamed = start(export.renamed());

@@ -44,7 +44,8 @@ class NodeDownSimulationTests {
 				}
 				this.application.run(9_000);
 			}
-			assertThat(all).as("the node-down listener ran once for each crashed or stopped node (random seed %d)", seed)
+			assertThat(all)
+				.as("the node-down listener ran once for each crashed or stopped node (random seed %d)", seed)
 				.flatMap((instance) -> instance.released)
 				.containsExactlyInAnyOrderElementsOf(gone);
 			assertThat(all).as("no instance logged an INFO or WARN message (random seed %d)", seed)

@@ -76,7 +76,8 @@ final class SimulatedInstance {
 	void nodeDown(NodeName name) {
 		Runnable run = () -> {
 			assertThat(this.node.isLeader() && !this.node.isLinked(name))
-				.as("the node-down listener runs on %s only while that node is the leader and %s is disconnected", this.node, name)
+				.as("the node-down listener runs on %s only while that node is the leader and %s is disconnected",
+						this.node, name)
 				.isTrue();
 			this.released.add(name);
 			this.rules.end(this.listener, Caller.CLUSTER);

@@ -40,7 +40,9 @@ class CachedListingTests {
 		}
 		assertThat(held).hasSize(CachedListing.MAX_BYTES_PER_PERIOD / LENGTH);
 		this.now += CachedListing.PERIOD.toNanos();
-		assertThat(held.add(this.listing.get())).as("the outdated name list is rebuilt once the rate-limit period has elapsed").isTrue();
+		assertThat(held.add(this.listing.get()))
+			.as("the outdated name list is rebuilt once the rate-limit period has elapsed")
+			.isTrue();
 		assertThat(this.listing.get()).as("get() returns the most recently built name list")
 			.isSameAs(this.written.get(this.written.size() - 1));
 	}

@@ -111,7 +111,9 @@ class EpmdRegistrarTests {
 		assertThat(pauses.subList(7, 12))
 			.allSatisfy((pause) -> assertThat(pause).isBetween(Duration.ofMillis(500), Duration.ofSeconds(1)));
 		assertThat(pauses.subList(7, 12)).doesNotHaveDuplicates();
-		assertThat(this.listener.isEmpty()).as("the listener is notified only once when registration keeps failing for the same reason").isTrue();
+		assertThat(this.listener.isEmpty())
+			.as("the listener is notified only once when registration keeps failing for the same reason")
+			.isTrue();
 		holder.close();
 		Awaitility.await("the node that first registered the name 'a' is unregistered")
 			.until(() -> EpmdNames.at(this.settings.port()).isEmpty());
@@ -157,7 +159,9 @@ class EpmdRegistrarTests {
 		}
 		assertThat(this.listener.next())
 			.startsWith("failed: Lost the connection to EPMD at 127.0.0.1:" + this.settings.port());
-		assertThat(this.listener.isEmpty()).as("the listener is notified only once when registration keeps failing for the same reason").isTrue();
+		assertThat(this.listener.isEmpty())
+			.as("the listener is notified only once when registration keeps failing for the same reason")
+			.isTrue();
 	}
 
 	@Test

@@ -59,7 +59,8 @@ class EpmdRegistryTests {
 		OptionalLong first = registry.register("a", 1, DESCRIPTION);
 		assertThat(last).hasValue(4294967295L);
 		assertThat(first).hasValue(4);
-		assertThat(last.getAsLong() % 3).as("the two-bit creation number for protocol version 5 differs before and after the overflow")
+		assertThat(last.getAsLong() % 3)
+			.as("the two-bit creation number for protocol version 5 differs before and after the overflow")
 			.isNotEqualTo(first.getAsLong() % 3);
 	}
 

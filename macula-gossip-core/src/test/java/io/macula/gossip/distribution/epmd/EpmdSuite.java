@@ -218,7 +218,8 @@ abstract class EpmdSuite {
 					.write(HexFormat.of().parseHex("0011" + "78126748000005000500047465737400" + "00"));
 			}
 		}
-		Awaitility.await("EPMD unregisters the name after the client resets its connection").until(() -> EpmdNames.at(port()).isEmpty());
+		Awaitility.await("EPMD unregisters the name after the client resets its connection")
+			.until(() -> EpmdNames.at(port()).isEmpty());
 	}
 
 	private RawConnection register(String name) throws Exception {

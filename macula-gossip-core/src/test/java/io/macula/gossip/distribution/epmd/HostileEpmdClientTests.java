@@ -96,7 +96,8 @@ class HostileEpmdClientTests {
 			connect().send("00");
 			assertThat(EpmdNames.at(this.epmd.getPort())).hasSize(1);
 		}
-		assertThat(this.connections.get(0).readToEnd()).as("at the connection limit, EPMD closes the oldest connection with an unfinished request")
+		assertThat(this.connections.get(0).readToEnd())
+			.as("at the connection limit, EPMD closes the oldest connection with an unfinished request")
 			.isEmpty();
 		assertThat(this.connections.get(99).send("016e").readToEnd())
 			.as("the newest connection stays open and gets a response once it finishes its request")

@@ -101,7 +101,8 @@ class NodePortsTests {
 					.isThrownBy(() -> ports.find(other, "a", since, () -> false));
 			}
 			ports.find(HOST, "a", since, () -> false);
-			assertThat(requests(epmd, 2)).as("after a host is evicted from the cache, its EPMD receives a port look-up instead of a name list request")
+			assertThat(requests(epmd, 2))
+				.as("after a host is evicted from the cache, its EPMD receives a port look-up instead of a name list request")
 				.containsExactly("7a61", "7a61");
 		}
 	}

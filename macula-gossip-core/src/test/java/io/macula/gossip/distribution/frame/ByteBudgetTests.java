@@ -27,7 +27,9 @@ class ByteBudgetTests {
 		assertThat(this.other.resize(4, 1)).isFalse();
 		assertThat(this.other.raise(3)).isTrue();
 		assertThat(this.one.raise(8)).isFalse();
-		assertThat(this.one.raise(2)).as("raise() succeeds if the reservation already holds more than the requested size").isTrue();
+		assertThat(this.one.raise(2))
+			.as("raise() succeeds if the reservation already holds more than the requested size")
+			.isTrue();
 		assertThat(this.budget.held()).isEqualTo(10);
 		assertThat(this.one.resize(2, 0)).isTrue();
 		assertThat(this.budget.held()).isEqualTo(5);
@@ -61,7 +63,8 @@ class ByteBudgetTests {
 		assertThat(second.resize(3, 1)).isFalse();
 		assertThat(second.resize(2, 0)).isTrue();
 		assertThat(this.budget.refusals()).isOne();
-		assertThat(this.one.raise(4)).as("a second account can reserve the bytes that the first account left free").isTrue();
+		assertThat(this.one.raise(4)).as("a second account can reserve the bytes that the first account left free")
+			.isTrue();
 		assertThat(this.budget.held()).isEqualTo(10);
 	}
 

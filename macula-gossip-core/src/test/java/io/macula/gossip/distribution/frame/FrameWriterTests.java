@@ -80,7 +80,9 @@ class FrameWriterTests {
 			assertThat(writer.claim()).as("claim() returns false while there are no frames to write").isFalse();
 			this.frames.offer(filled(size));
 			assertThat(writer.claim()).isTrue();
-			assertThat(writer.claim()).as("a second claim() returns false, so that only one thread writes the queued frames").isFalse();
+			assertThat(writer.claim())
+				.as("a second claim() returns false, so that only one thread writes the queued frames")
+				.isFalse();
 			writer.run(() -> true);
 		}
 		assertThat(this.packets.frames()).containsExactly(1, 2);

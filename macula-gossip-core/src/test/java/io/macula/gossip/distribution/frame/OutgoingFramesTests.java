@@ -50,7 +50,8 @@ class OutgoingFramesTests {
 		assertThat(this.frames.offer(new byte[10])).isTrue();
 		assertThat(this.frames.offer(new byte[1])).isFalse();
 		byte[] taken = this.frames.poll();
-		assertThat(this.frames.offer(new byte[1])).as("a frame taken from the queue still counts against the byte limit until it is written")
+		assertThat(this.frames.offer(new byte[1]))
+			.as("a frame taken from the queue still counts against the byte limit until it is written")
 			.isFalse();
 		this.frames.written(taken);
 		assertThat(this.frames.offer(new byte[10])).isTrue();
@@ -84,7 +85,8 @@ class OutgoingFramesTests {
 			assertThat(frames.offer(new byte[] { i })).isTrue();
 		}
 		assertThat(frames.offerReply(new byte[] { 8 })).isTrue();
-		assertThat(frames.offerReply(new byte[] { 9 })).as("a queue limited to eight frames accepts only one additional reply frame")
+		assertThat(frames.offerReply(new byte[] { 9 }))
+			.as("a queue limited to eight frames accepts only one additional reply frame")
 			.isFalse();
 		assertThat(frames.offer(new byte[1])).isFalse();
 		for (byte i = 0; i < 9; i++) {
@@ -112,7 +114,9 @@ class OutgoingFramesTests {
 		this.frames.written(this.frames.poll());
 		this.frames.written(this.frames.poll());
 		assertThat(this.frames.poll()).isNull();
-		assertThat(this.frames.offer(new byte[10])).as("a state frame that a newer frame has replaced no longer counts against the byte limit").isTrue();
+		assertThat(this.frames.offer(new byte[10]))
+			.as("a state frame that a newer frame has replaced no longer counts against the byte limit")
+			.isTrue();
 	}
 
 	@Test
@@ -151,8 +155,12 @@ class OutgoingFramesTests {
 		OutgoingFrames other = new OutgoingFrames(10, 100, memory.account(), this.control.account());
 		assertThat(one.offer(new byte[10])).isTrue();
 		assertThat(one.isFullFor(new byte[11])).isTrue();
-		assertThat(one.offer(new byte[11])).as("to leave memory for other links, a link's queued bytes count twice when it requests more of the shared budget").isFalse();
-		assertThat(other.offer(new byte[20 + FRAME])).as("a second link can use the shared memory that the first link left free").isTrue();
+		assertThat(one.offer(new byte[11]))
+			.as("to leave memory for other links, a link's queued bytes count twice when it requests more of the shared budget")
+			.isFalse();
+		assertThat(other.offer(new byte[20 + FRAME]))
+			.as("a second link can use the shared memory that the first link left free")
+			.isTrue();
 		assertThat(other.offer(new byte[1])).isFalse();
 		assertThat(one.offer(new byte[1], 1)).isFalse();
 		assertThat(one.offerControl(new byte[20])).isTrue();
@@ -194,7 +202,8 @@ class OutgoingFramesTests {
 		assertThat(frames.poll()).isNull();
 		frames.offer(new byte[] { 1 });
 		writer.replyToTick();
-		assertThat(frames.poll()).as("a keep-alive tick gets no separate reply if a data frame is already queued").containsExactly(1);
+		assertThat(frames.poll()).as("a keep-alive tick gets no separate reply if a data frame is already queued")
+			.containsExactly(1);
 		assertThat(frames.poll()).isNull();
 	}
 
@@ -213,12 +222,14 @@ class OutgoingFramesTests {
 		for (int i = 0; i < links; i++) {
 			last = new OutgoingFrames(10, 64 * 1024 * 1024, this.memory.account(), control.account());
 			int accepted = fillWithControl(last, new byte[1024 - FRAME]);
-			assertThat(accepted).as("every link can queue 16 KiB of control frames in its per-link reserve, even if the shared budget is exhausted")
+			assertThat(accepted)
+				.as("every link can queue 16 KiB of control frames in its per-link reserve, even if the shared budget is exhausted")
 				.isGreaterThanOrEqualTo(16);
 			held += 1024L * accepted;
 		}
 		assertThat(held).isBetween(1024 * 1000L + links * 16 * 1024L, 1024 * 1024L + links * 16 * 1024L);
-		assertThat(this.memory.held()).as("control frames do not count against the memory budget for data frames").isZero();
+		assertThat(this.memory.held()).as("control frames do not count against the memory budget for data frames")
+			.isZero();
 		for (int i = 0; i < 16; i++) {
 			last.written(last.poll());
 		}
@@ -232,7 +243,9 @@ class OutgoingFramesTests {
 		ByteBudget control = new ByteBudget(2 * 1024 * 1024);
 		OutgoingFrames one = new OutgoingFrames(10, 64 * 1024 * 1024, this.memory.account(), control.account());
 		int accepted = fillWithControl(one, new byte[1024 - FRAME]);
-		assertThat(accepted).as("to leave memory for other links, a link's queued bytes count twice when it requests more of the shared budget").isEqualTo(1024 + 16);
+		assertThat(accepted)
+			.as("to leave memory for other links, a link's queued bytes count twice when it requests more of the shared budget")
+			.isEqualTo(1024 + 16);
 		assertThat(control.held()).isEqualTo(1024 * 1024);
 		byte[] taken = one.poll();
 		one.close();

@@ -75,7 +75,9 @@ class ProgressTrackingOutputTests {
 		});
 		writer.start();
 		Awaitility.await("the write of the first chunk blocks").until(() -> startedWrites.get() == 1);
-		assertThat(output.stalls()).as("a write that began after the previous call to stalls() does not count as stalled").isZero();
+		assertThat(output.stalls())
+			.as("a write that began after the previous call to stalls() does not count as stalled")
+			.isZero();
 		assertThat(output.stalls()).isOne();
 		assertThat(output.stalls()).isEqualTo(2);
 		assertThat(this.progressCalls).hasValue(0);

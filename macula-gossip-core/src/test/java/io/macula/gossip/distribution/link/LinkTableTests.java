@@ -93,7 +93,8 @@ class LinkTableTests {
 		this.clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(501));
 		IncomingHandshake incoming = new IncomingHandshake(LESSER);
 		assertThat(this.table.registerIncoming(incoming)).isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
-		assertThat(dial.isCancelled()).as("the outgoing connection attempt is not cancelled before the incoming handshake has completed")
+		assertThat(dial.isCancelled())
+			.as("the outgoing connection attempt is not cancelled before the incoming handshake has completed")
 			.isFalse();
 		Link link = link(LESSER);
 		this.table.claim(link, incoming);
@@ -170,7 +171,8 @@ class LinkTableTests {
 			.until(() -> dialling.getState() == Thread.State.TIMED_WAITING || attempt.isDone());
 		incomingEnded.set(true);
 		this.table.unregisterIncoming(incoming);
-		assertThat(attempt.get()).as("the outgoing connection attempt proceeds only after the incoming handshake has ended")
+		assertThat(attempt.get())
+			.as("the outgoing connection attempt proceeds only after the incoming handshake has ended")
 			.containsExactly(true, true);
 	}
 

@@ -168,7 +168,8 @@ class BeamMessageTests {
 		this.beam.eval("is_binary({here, 'java@127.0.0.1'} ! binary:copy(<<0>>, 40000000))");
 		this.beam.eval("{here, 'java@127.0.0.1'} ! last");
 		assertThat(next()).isEqualTo(new Message(BEAM, Message.Kind.PLAIN, AtomTerm.of("last"), false));
-		assertThat(this.java.node().droppedMessages()).as("of the four messages that exceed a limit, only the two sent to a registered name count as dropped")
+		assertThat(this.java.node().droppedMessages())
+			.as("of the four messages that exceed a limit, only the two sent to a registered name count as dropped")
 			.isEqualTo(2);
 		assertThat(this.java.events().isEmpty()).isTrue();
 	}

@@ -81,7 +81,8 @@ class CrossingConnectionsTests {
 			cross(lesser, fromGreater);
 			fromGreater.back().open();
 			long answered = System.nanoTime();
-			Awaitility.await("200 ms have passed, so the node whose name sorts higher has had time to process the handshake response")
+			Awaitility.await(
+					"200 ms have passed, so the node whose name sorts higher has had time to process the handshake response")
 				.until(() -> System.nanoTime() - answered > WAITED_NANOS);
 			this.fromLesser.back().open();
 			assertThatBothAreUpOnce(lesser);
@@ -149,7 +150,8 @@ class CrossingConnectionsTests {
 		this.greater.node().connect(LESSER, Destination.at(InetAddress.getLoopbackAddress(), relay.port(), 0));
 		relay.there().awaitBytes();
 		long nameSentAt = System.nanoTime();
-		Awaitility.await("the connection attempt has been unanswered for 600 ms, so the dialling node treats it as stalled")
+		Awaitility
+			.await("the connection attempt has been unanswered for 600 ms, so the dialling node treats it as stalled")
 			.until(() -> System.nanoTime() - nameSentAt > STUCK_NANOS);
 	}
 

@@ -61,7 +61,8 @@ class DialerTests {
 			List<NodeName> first = new ArrayList<>();
 			List<NodeName> second = new ArrayList<>();
 			others.forEach((other, destination) -> {
-				assertThat(Dialer.connectsFirst(other, node.name())).as("for any two nodes, connectsFirst() chooses exactly one node to open the connection")
+				assertThat(Dialer.connectsFirst(other, node.name()))
+					.as("for any two nodes, connectsFirst() chooses exactly one node to open the connection")
 					.isNotEqualTo(Dialer.connectsFirst(node.name(), other));
 				(Dialer.connectsFirst(other, node.name()) ? second : first).add(other);
 				node.node().connect(other, destination);

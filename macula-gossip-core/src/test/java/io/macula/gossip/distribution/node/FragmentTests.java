@@ -344,7 +344,8 @@ class FragmentTests {
 		write(link, first(2, fits + 1), piece, 0, piece.length);
 		write(link, first(3, Long.MAX_VALUE), piece, 0, piece.length);
 		Awaitility.await("both oversized messages are dropped").until(() -> this.node.node().droppedMessages() == 2);
-		assertThat(this.node.node().memory().incoming().held()).as("no memory is reserved for the two messages that exceed the size limit")
+		assertThat(this.node.node().memory().incoming().held())
+			.as("no memory is reserved for the two messages that exceed the size limit")
 			.isLessThan(5 * piece.length);
 		write(link, next(2, fits), piece, 0, piece.length);
 		write(link, message("here", 1, 3));

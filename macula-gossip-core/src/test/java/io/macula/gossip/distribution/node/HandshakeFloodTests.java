@@ -48,10 +48,12 @@ class HandshakeFloodTests {
 				flood.add(RawLink.connect(a.node().port()));
 			}
 			try (TestNode b = TestNode.start(this.epmdPort, "b@127.0.0.1")) {
-				Awaitility.await("node b links to node a although idle connections have reached a's limit on concurrent handshakes").until(() -> {
-					b.connect("a@127.0.0.1");
-					return b.next().startsWith("up a@127.0.0.1");
-				});
+				Awaitility.await(
+						"node b links to node a although idle connections have reached a's limit on concurrent handshakes")
+					.until(() -> {
+						b.connect("a@127.0.0.1");
+						return b.next().startsWith("up a@127.0.0.1");
+					});
 				assertThat(flood).filteredOn(RawLink::isOpen)
 					.as("the number of idle connections left open is within the limit on concurrent handshakes")
 					.hasSizeBetween(1, LIMITS.accepting());
@@ -150,7 +152,8 @@ class HandshakeFloodTests {
 			try (RawLink link = open(a)) {
 				assertThat(a.next()).startsWith("up " + NAME);
 			}
-			assertThat(a.node().droppedHandshakes()).as("connections that got no thread no longer count against the handshake limit, so no later handshake is dropped")
+			assertThat(a.node().droppedHandshakes())
+				.as("connections that got no thread no longer count against the handshake limit, so no later handshake is dropped")
 				.isZero();
 		}
 	}

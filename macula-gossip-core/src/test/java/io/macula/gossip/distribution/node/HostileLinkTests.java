@@ -218,7 +218,8 @@ class HostileLinkTests {
 				.isThrownBy(() -> RawLink.open(a.node().port(), "b@127.0.0.1", incarnation, a.name()));
 			assertThat(b.node().probe(a.name())).isTrue();
 			assertThat(b.next()).isEqualTo("alive a@127.0.0.1");
-			assertThat(a.events().isEmpty()).as("the refused connection does not close or replace the existing link").isTrue();
+			assertThat(a.events().isEmpty()).as("the refused connection does not close or replace the existing link")
+				.isTrue();
 		}
 	}
 

@@ -288,7 +288,9 @@ class JavaLinkTests {
 			Thread end = new Thread(a::close);
 			end.start();
 			assertThat(b.nextAtOnce()).startsWith("down a@127.0.0.1");
-			assertThat(end.isAlive()).as("close() is still waiting for the unresponsive peer to close its end of the connection").isTrue();
+			assertThat(end.isAlive())
+				.as("close() is still waiting for the unresponsive peer to close its end of the connection")
+				.isTrue();
 			end.join();
 			assertThat(Duration.ofNanos(System.nanoTime() - began)).isBetween(Duration.ofMillis(400),
 					Duration.ofSeconds(1));

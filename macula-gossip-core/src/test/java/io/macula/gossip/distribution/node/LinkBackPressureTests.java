@@ -150,7 +150,8 @@ class LinkBackPressureTests {
 					small.add(i);
 				}
 			}
-			assertThat(small).as("no data frame is sent between the two high-priority frames (the probe and the state message)")
+			assertThat(small)
+				.as("no data frame is sent between the two high-priority frames (the probe and the state message)")
 				.containsExactly(small.get(0), small.get(0) + 1);
 			assertThat(small.get(0)).isLessThan(sent - 10);
 		}

@@ -167,12 +167,14 @@ class LinkMemoryTests {
 				.until(() -> a.node().memory().incoming().held() == FRAME);
 			other.write(frame);
 			AtomicInteger more = new AtomicInteger(FRAME - frame.length);
-			Awaitility.await("the node drops both the slowly arriving frame and the second link's frame, for which no memory was free").until(() -> {
-				slowLink.output().write(0);
-				more.decrementAndGet();
-				other.output().writeInt(0);
-				return a.node().droppedMessages() == 2;
-			});
+			Awaitility.await(
+					"the node drops both the slowly arriving frame and the second link's frame, for which no memory was free")
+				.until(() -> {
+					slowLink.output().write(0);
+					more.decrementAndGet();
+					other.output().writeInt(0);
+					return a.node().droppedMessages() == 2;
+				});
 			other.write(frame);
 			other.awaitRead();
 			slowLink.output().write(new byte[more.get()]);

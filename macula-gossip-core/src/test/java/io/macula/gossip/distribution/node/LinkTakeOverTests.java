@@ -65,7 +65,9 @@ class LinkTakeOverTests {
 				assertThat(a.next()).startsWith("refused b@127.0.0.1 WRONG_COOKIE: ");
 			}
 			assertReachedBy(silent, a);
-			assertThat(a.events().isEmpty()).as("connections with a wrong cookie do not close or replace the existing link").isTrue();
+			assertThat(a.events().isEmpty())
+				.as("connections with a wrong cookie do not close or replace the existing link")
+				.isTrue();
 		}
 	}
 
@@ -84,7 +86,9 @@ class LinkTakeOverTests {
 			assertThat(a.next()).startsWith("refused b@127.0.0.1 NOT_ALLOWED: another live node of this name");
 			assertThat(b.node().probe(a.name())).isTrue();
 			assertThat(b.next()).isEqualTo("alive a@127.0.0.1");
-			assertThat(a.events().isEmpty()).as("connections with a wrong cookie do not close or replace the existing link").isTrue();
+			assertThat(a.events().isEmpty())
+				.as("connections with a wrong cookie do not close or replace the existing link")
+				.isTrue();
 		}
 	}
 

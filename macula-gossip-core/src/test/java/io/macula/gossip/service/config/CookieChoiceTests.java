@@ -70,7 +70,8 @@ class CookieChoiceTests {
 		assertThat(choice.cookies().acceptedOnly()).contains(Cookie.of("old"));
 		assertThat(choice.keys()).isEmpty();
 		CookieChoice same = choose("macula", List.of(), List.of(), Map.of());
-		assertThat(same.open()).as("the cluster is open if the public default cookie 'macula' is configured explicitly").isTrue();
+		assertThat(same.open()).as("the cluster is open if the public default cookie 'macula' is configured explicitly")
+			.isTrue();
 		assertThat(same.keys()).isEmpty();
 		CookieChoice fromEnvironment = choose(null, List.of("old"), List.of(), Map.of("MACULA_COOKIE", "macula"));
 		assertThat(fromEnvironment.open())

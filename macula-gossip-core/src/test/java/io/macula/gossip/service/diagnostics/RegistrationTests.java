@@ -18,7 +18,8 @@ class RegistrationTests {
 		this.registration.unregistered("the connection to EPMD ended", false, 0);
 		assertThat(this.registration.takeUnreportedProblem(millis(9))).isNull();
 		assertThat(this.registration.problem(millis(9))).isNull();
-		assertThat(this.registration.registered()).as("registering again reports no recovery, because the brief EPMD outage was never reported")
+		assertThat(this.registration.registered())
+			.as("registering again reports no recovery, because the brief EPMD outage was never reported")
 			.isFalse();
 		assertThat(this.registration.takeUnreportedProblem(millis(5000))).isNull();
 	}
@@ -65,7 +66,9 @@ class RegistrationTests {
 		Registration optional = new Registration(Duration.ofMillis(1500), true, true);
 		optional.unregistered("the connection to EPMD ended", false, 0);
 		assertThat(optional.takeUnreportedLimitation(millis(1999))).isNull();
-		assertThat(optional.registered()).as("registering again reports no recovery, because the brief outage of the optional EPMD was never reported").isFalse();
+		assertThat(optional.registered())
+			.as("registering again reports no recovery, because the brief outage of the optional EPMD was never reported")
+			.isFalse();
 	}
 
 	@Test

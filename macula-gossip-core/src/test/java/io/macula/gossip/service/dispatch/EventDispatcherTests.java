@@ -112,7 +112,8 @@ class EventDispatcherTests {
 		dispatcher.resume();
 		assertThat(this.delivered).isEmpty();
 		dispatcher.resume();
-		assertThat(this.delivered).as("resume() delivers the queued event without waiting for a new event to be dispatched")
+		assertThat(this.delivered)
+			.as("resume() delivers the queued event without waiting for a new event to be dispatched")
 			.containsExactly("a@h");
 		dispatcher.dispatch(TestEvents.up("b@h"));
 		assertThat(this.delivered).containsExactly("a@h", "b@h");

@@ -175,7 +175,8 @@ class MessengerTests {
 		this.released.countDown();
 		thread.join();
 		assertThat(awaitStopped(Duration.ofDays(1))).isTrue();
-		assertThat(this.handled).as("a message that was queued before the messenger stopped is not handled after the messenger restarts")
+		assertThat(this.handled)
+			.as("a message that was queued before the messenger stopped is not handled after the messenger restarts")
 			.containsExactly("first");
 	}
 

@@ -59,7 +59,8 @@ class ChallengeResponderTests {
 			receive(recorded, "10.0.0.2");
 		}
 		assertThat(receive(recorded, "10.0.0.2")).isEqualTo(AnnouncementResult.LIMITED);
-		assertThat(receive(newChallenge(), "10.0.0.2")).as("a new challenge is answered although the same host has exceeded the rate limit for replayed challenges")
+		assertThat(receive(newChallenge(), "10.0.0.2"))
+			.as("a new challenge is answered although the same host has exceeded the rate limit for replayed challenges")
 			.isEqualTo(AnnouncementResult.PROOF);
 	}
 

@@ -50,7 +50,8 @@ class PeerExchangeSimulationTests {
 				boolean shared = pair.get(0).neighbours().stream().anyMatch(pair.get(1)::isLinkedWith);
 				cluster.run(SETTLE_INTERVALS);
 				assertThat(!shared || pair.get(0).isLinkedWith(pair.get(1)))
-					.as("nodes %s link again after the outage between them ends, if both are linked to a common third node", pair)
+					.as("nodes %s link again after the outage between them ends, if both are linked to a common third node",
+							pair)
 					.isTrue();
 			}
 		});

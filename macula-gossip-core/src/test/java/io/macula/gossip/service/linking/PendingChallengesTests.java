@@ -78,7 +78,8 @@ class PendingChallengesTests extends ChallengesFixture {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 7, 8, 9 })
-	void whenNodeDoesNotRespondShouldTryEveryKeyAtTheSourceAddressGossipPortAndMulticastGroup(int keys) throws Exception {
+	void whenNodeDoesNotRespondShouldTryEveryKeyAtTheSourceAddressGossipPortAndMulticastGroup(int keys)
+			throws Exception {
 		InetSocketAddress announcing = announce();
 		PendingChallenges challenges = challengesWithTestClock(KEYS.subList(0, keys), Duration.ofMillis(100));
 		challenges.challenge(NodeName.of("slow@127.0.0.1"), LOOPBACK, announcing, recordingCallback(challenges));

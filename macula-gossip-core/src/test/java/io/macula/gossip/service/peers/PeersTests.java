@@ -32,7 +32,8 @@ class PeersTests extends AbstractPeersTests {
 		assertThat(this.resolved).hasValue(before + 1);
 		this.names.put("gossip", List.of("10.0.0.2"));
 		this.peers.refresh();
-		assertThat(this.resolved).as("the callback runs when a peer's name first resolves, but not when its address changes later")
+		assertThat(this.resolved)
+			.as("the callback runs when a peer's name first resolves, but not when its address changes later")
 			.hasValue(before + 1);
 		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.2", 45892), at("10.0.0.9", 7));
 	}

@@ -72,7 +72,8 @@ class UnicastReplyTests extends AbstractPeersTests {
 			.as("the nodes send replies in addition to their announcements until each knows that its announcements arrive")
 			.contains(3);
 		assertThat(sent.subList(3, 50)).containsOnly(2);
-		assertThat(sent.subList(50, 100)).as("the nodes occasionally send a reply in addition to their announcements, to confirm that they are still reachable")
+		assertThat(sent.subList(50, 100))
+			.as("the nodes occasionally send a reply in addition to their announcements, to confirm that they are still reachable")
 			.contains(3)
 			.allMatch((count) -> count <= 4);
 		assertThat(sent.stream().filter((count) -> count > 2)).hasSizeLessThan(8);
@@ -105,7 +106,8 @@ class UnicastReplyTests extends AbstractPeersTests {
 		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 2 * SECOND);
 		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));
 		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 9 * SECOND);
-		assertThat(this.peers.targets(0)).as("replies to the first node stop once the second node, which took over the peer's port, has stopped sending")
+		assertThat(this.peers.targets(0))
+			.as("replies to the first node stop once the second node, which took over the peer's port, has stopped sending")
 			.containsExactly(at("10.0.0.9", 7));
 	}
 

@@ -87,7 +87,9 @@ class LocalNodeNameTests {
 		assertThat(outdated(22, ETH1)).isFalse();
 		assertThat(outdated(23, ETH1)).isTrue();
 		assertThat(acquireName(ETH1).host()).isEqualTo("10.0.0.17");
-		assertThat(outdated(24, ETH0, ETH1)).as("a renamed node keeps its new name when its original network interface comes back").isFalse();
+		assertThat(outdated(24, ETH0, ETH1))
+			.as("a renamed node keeps its new name when its original network interface comes back")
+			.isFalse();
 	}
 
 	@Test

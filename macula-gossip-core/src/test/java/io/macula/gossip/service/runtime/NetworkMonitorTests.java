@@ -80,7 +80,8 @@ class NetworkMonitorTests {
 		willThrow(new OutOfMemoryError()).given(this.log).error(any(), any());
 		this.monitor.start();
 		this.monitor.wakeUp();
-		assertThat(this.polls.tryAcquire(2, 20, TimeUnit.SECONDS)).as("the monitor polls again after both a poll and the error logging have failed")
+		assertThat(this.polls.tryAcquire(2, 20, TimeUnit.SECONDS))
+			.as("the monitor polls again after both a poll and the error logging have failed")
 			.isTrue();
 		then(this.log).should(atLeastOnce()).error(any(), any(OutOfMemoryError.class));
 	}

@@ -58,7 +58,8 @@ class ReceivingThreadTests {
 		});
 		willAnswer((invocation) -> this.rounds.incrementAndGet()).given(this.receiver).roundEnded();
 		this.thread.start();
-		Awaitility.await("the thread keeps receiving datagrams after receive() has thrown").until(() -> this.rounds.get() > 1);
+		Awaitility.await("the thread keeps receiving datagrams after receive() has thrown")
+			.until(() -> this.rounds.get() > 1);
 		verify(this.receiver).receiveFailed(exception);
 		verify(this.receiver).receiveFailed(error);
 	}
@@ -74,7 +75,8 @@ class ReceivingThreadTests {
 			return null;
 		});
 		this.thread.start();
-		Awaitility.await("the thread keeps receiving datagrams after receive() has thrown").until(() -> this.rounds.get() > 1);
+		Awaitility.await("the thread keeps receiving datagrams after receive() has thrown")
+			.until(() -> this.rounds.get() > 1);
 	}
 
 	@Test

@@ -121,7 +121,8 @@ class MixedClusterIntegrationTests {
 	@ParameterizedTest
 	@CsvSource({ "true", "false" })
 	@Requires(Build.Baseline.class)
-	void nodesShouldFindEachOtherThroughAConfiguredPeerThatRunsADifferentRelease(boolean baselineSeed) throws Exception {
+	void nodesShouldFindEachOtherThroughAConfiguredPeerThatRunsADifferentRelease(boolean baselineSeed)
+			throws Exception {
 		Node.Cluster seeds = new Node.Cluster(true);
 		String peers = "--macula.gossip.peers=127.0.0.1:" + seeds.port();
 		Build joining = baselineSeed ? Build.CURRENT : Build.BASELINE;

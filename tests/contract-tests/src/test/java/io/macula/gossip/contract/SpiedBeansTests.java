@@ -138,7 +138,8 @@ class SpiedBeansTests {
 		}
 
 		@Test
-		void spiedClusterServiceAndErlangRpcShouldStillReachARemoteNode(@Autowired GossipClusterService cluster, @Autowired ErlangRpc rpc) {
+		void spiedClusterServiceAndErlangRpcShouldStillReachARemoteNode(@Autowired GossipClusterService cluster,
+				@Autowired ErlangRpc rpc) {
 			GossipTestNode node = this.network.join("beam");
 			node.register("rex", (message) -> ListTerm.of(TupleTerm.of(AtomTerm.of("ok"), Term.of(42))));
 			assertThat(cluster.getConnected()).containsExactly(node.name());

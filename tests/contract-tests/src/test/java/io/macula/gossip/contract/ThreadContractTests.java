@@ -104,9 +104,9 @@ class ThreadContractTests {
 				.untilAsserted(() -> assertThat(seen).containsKeys("up", "local after commit", "remote after commit",
 						"remote at once", "handler", "granted", "job", "RPC", "publish", "call"));
 			assertThat(seen.remove("local at once")).containsExactly("ann, plug-in");
-			assertThat(seen)
-				.allSatisfy((code, contexts) -> assertThat(contexts).as("security user and context class loader inside the '%s' callback", code)
-					.containsExactly("nobody, application"));
+			assertThat(seen).allSatisfy((code, contexts) -> assertThat(contexts)
+				.as("security user and context class loader inside the '%s' callback", code)
+				.containsExactly("nobody, application"));
 			assertThat(Thread.getAllStackTraces().keySet())
 				.filteredOn(
 						(thread) -> !before.contains(thread) && thread.getName().matches("(gossip|macula)-(?!test).*"))

@@ -130,7 +130,8 @@ class ClientLibraryTests {
 			gateway.publishEvent(new RefreshRoutesEvent(this));
 			AvailabilityChangeEvent.publish(stock, ReadinessState.ACCEPTING_TRAFFIC);
 			awaitResponse(gateway, "/stock/label", "200");
-			assertThat(older.getNumberOfDependents()).as("number of route refreshes that the test is still blocking").isOne();
+			assertThat(older.getNumberOfDependents()).as("number of route refreshes that the test is still blocking")
+				.isOne();
 			older.complete(null);
 			awaitResponse(gateway, "/stock/label", "200");
 		}

@@ -122,7 +122,8 @@ class DiscoveryClientTests {
 	}
 
 	@Test
-	void whenServiceComesFromANonGossipDiscoveryClientLoadBalancerShouldStillCacheItsInstances(@Autowired ApplicationContext context) {
+	void whenServiceComesFromANonGossipDiscoveryClientLoadBalancerShouldStillCacheItsInstances(
+			@Autowired ApplicationContext context) {
 		LoadBalancerCacheManager caches = context.getBean(LoadBalancerCacheManager.class);
 		assertThat(this.loadBalancer.choose("billing").getPort()).isEqualTo(7000);
 		assertThat(caches.getCache(CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME).get("billing"))
@@ -151,7 +152,8 @@ class DiscoveryClientTests {
 			management.context-path | //elsewhere.invalid
 			health.path             | ../shutdown
 			""")
-	void whenAnInstanceHasInvalidMetadataShouldExcludeOnlyThatInstanceFromDiscovery(String key, String value, CapturedOutput output) {
+	void whenAnInstanceHasInvalidMetadataShouldExcludeOnlyThatInstanceFromDiscovery(String key, String value,
+			CapturedOutput output) {
 		this.network.addInstance("orders", FIRST);
 		Map<String, String> metadata = new HashMap<>(Map.of("http.port", "7003"));
 		metadata.put(key, value);

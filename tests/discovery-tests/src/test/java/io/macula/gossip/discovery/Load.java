@@ -59,7 +59,9 @@ final class Load implements AutoCloseable {
 		int start = outcomes().size();
 		Awaitility.await().atMost(1, TimeUnit.MINUTES).untilAsserted(() -> {
 			List<String> all = outcomes();
-			assertThat(all.size() - start).as("number of HTTP calls made while waiting for the expected instances to respond").isGreaterThanOrEqualTo(WINDOW);
+			assertThat(all.size() - start)
+				.as("number of HTTP calls made while waiting for the expected instances to respond")
+				.isGreaterThanOrEqualTo(WINDOW);
 			assertThat(Set.copyOf(all.subList(all.size() - WINDOW, all.size()))).containsExactlyInAnyOrder(labels);
 		});
 	}

@@ -73,7 +73,8 @@ class RestartIntegrationTests {
 			load.awaitAnswersOnlyFrom("steady", "other");
 
 			other.signal("STOP");
-			assertThat(cluster.drain(Duration.ofMillis(200))).as("drain() returns false if a frozen node does not acknowledge it within the timeout")
+			assertThat(cluster.drain(Duration.ofMillis(200)))
+				.as("drain() returns false if a frozen node does not acknowledge it within the timeout")
 				.isFalse();
 			load.awaitAnswersOnlyFrom("steady");
 			other.signal("CONT");

@@ -96,7 +96,8 @@ class GrpcTests {
 		finally {
 			done.set(true);
 		}
-		assertThat(load.join()).as("the client keeps calling until the last server has been replaced").hasSizeBetween(100, 99_999);
+		assertThat(load.join()).as("the client keeps calling until the last server has been replaced")
+			.hasSizeBetween(100, 99_999);
 		assertThat(Set.copyOf(load.join())).containsOnly("old-0", "old-1", "new-0", "new-1");
 	}
 

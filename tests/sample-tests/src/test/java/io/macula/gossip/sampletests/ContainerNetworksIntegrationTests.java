@@ -89,7 +89,8 @@ class ContainerNetworksIntegrationTests {
 		this.left.connect(this.onBoth, address);
 		backAt = Instant.now();
 		awaitAll();
-		assertThat(this.onBoth.nodeName()).as("the node keeps its new name after it is reconnected to the network that it lost")
+		assertThat(this.onBoth.nodeName())
+			.as("the node keeps its new name after it is reconnected to the network that it lost")
 			.isEqualTo(otherName);
 		assertThat(this.onLeft.seen()).containsExactly(name + " is down: UNRESPONSIVE", otherName + " is up");
 		assertThat(this.onLeft.timeOf(otherName + " is up")).isBefore(backAt.plus(TWO_INTERVALS));
@@ -97,7 +98,8 @@ class ContainerNetworksIntegrationTests {
 		assertThat(this.alsoOnBoth.seen()).containsExactlyInAnyOrder(name + " is down: UNRESPONSIVE",
 				otherName + " is up");
 		String rightName = this.onRight.nodeName();
-		assertThat(this.onBoth.seenOf(rightName)).as("a node that changes its name closes and reopens even the links on its remaining network")
+		assertThat(this.onBoth.seenOf(rightName))
+			.as("a node that changes its name closes and reopens even the links on its remaining network")
 			.containsExactly(rightName + " is down: STOPPED", rightName + " is up");
 		for (SampleContainer other : List.of(this.onLeft, this.alsoOnBoth)) {
 			String linkedOverLeft = other.nodeName();

@@ -78,8 +78,7 @@ class ContainerPeersIntegrationTests {
 			assertThat(second.seen()).containsExactly(first.nodeName() + " is up", filtered.nodeName() + " is up");
 			assertThat(filtered.seen()).containsExactlyInAnyOrder(first.nodeName() + " is up",
 					second.nodeName() + " is up");
-			assertThat(filter.dropped()).as("number of multicast datagrams that the firewall dropped")
-				.isPositive();
+			assertThat(filter.dropped()).as("number of multicast datagrams that the firewall dropped").isPositive();
 		}
 	}
 

@@ -68,14 +68,16 @@ class DashboardAppearanceTests {
 		this.browser.open(LinkedNodes.address(this.nodes.start("page", 0)) + "actuator/gossipdashboard");
 		for (String background : List.of("--page", "--card")) {
 			for (String text : List.of("--text", "--quiet", "--down")) {
-				assertThat(contrast(text, background)).as("contrast ratio of the text colour %s on the background colour %s", text, background)
+				assertThat(contrast(text, background))
+					.as("contrast ratio of the text colour %s on the background colour %s", text, background)
 					.isGreaterThanOrEqualTo(4.5);
 			}
 		}
 		for (String colour : List.of("--self", "--up", "--suspected", "--down")) {
 			assertThat(contrast("--on-colour", colour)).as("contrast ratio of text on the status colour %s", colour)
 				.isGreaterThanOrEqualTo(4.5);
-			assertThat(contrast(colour, "--card")).as("contrast ratio of the status colour %s on the card background", colour)
+			assertThat(contrast(colour, "--card"))
+				.as("contrast ratio of the status colour %s on the card background", colour)
 				.isGreaterThanOrEqualTo(3);
 		}
 		assertThat(contrast("--border", "--card")).isGreaterThanOrEqualTo(3);

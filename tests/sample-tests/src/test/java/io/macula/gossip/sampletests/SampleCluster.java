@@ -101,7 +101,8 @@ public final class SampleCluster implements AfterTestExecutionCallback {
 			}
 			up.values().removeIf((value) -> !value);
 			assertThat(container.up())
-				.as("the Actuator endpoint of container %s lists exactly the nodes last logged as up", container.getContainerId())
+				.as("the Actuator endpoint of container %s lists exactly the nodes last logged as up",
+						container.getContainerId())
 				.isEqualTo(up.keySet());
 		}
 	}

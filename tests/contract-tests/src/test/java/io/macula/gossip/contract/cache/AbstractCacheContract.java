@@ -110,7 +110,8 @@ abstract class AbstractCacheContract {
 			assertDrops(subject, "a", way.clears() || subject.hasWriter(), () -> {
 				long sent = Changes.sent(this.sender.context);
 				TestTransactions.commit(() -> way.evict(this.sender.context, this.sender.cache(subject), "a"));
-				assertThat(Changes.sent(this.sender.context) - sent).as("cache %s: number of evictions sent for one %s operation", subject, way)
+				assertThat(Changes.sent(this.sender.context) - sent)
+					.as("cache %s: number of evictions sent for one %s operation", subject, way)
 					.isOne();
 			});
 			assertThat(Changes.sent(this.receiver.context))

@@ -79,8 +79,8 @@ class CacheAdviceContractTests {
 
 	@ParameterizedTest
 	@MethodSource("applications")
-	void eachStartUpWarningShouldAppearOnceInTheLogAndInTheEndpoint(Class<?> application, String direct, List<String> expected,
-			CapturedOutput output) {
+	void eachStartUpWarningShouldAppearOnceInTheLogAndInTheEndpoint(Class<?> application, String direct,
+			List<String> expected, CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(application, "macula.gossip.cache.names=*",
 				"macula.gossip.cache.direct-evictions=" + direct, "management.endpoints.web.exposure.include=gossip",
 				"management.metrics.enable.cache=false");

@@ -67,7 +67,8 @@ class CacheBlockingContractTests {
 	@ParameterizedTest
 	@CsvSource({ "CAFFEINE, ASYNC, true, false", "CAFFEINE, ASYNC, false, false", "CAFFEINE, ASYNC, true, true",
 			"CAFFEINE, PLAIN, true, false", "SIMPLE, PLAIN, false, false", "SIMPLE, PLAIN, true, true" })
-	void cacheLoadInProgressShouldNotBlockCommitOrRollback(Store store, Option option, boolean commits, boolean clears) {
+	void cacheLoadInProgressShouldNotBlockCommitOrRollback(Store store, Option option, boolean commits,
+			boolean clears) {
 		Cache cache = store.create("prices", option, new SideEffects(), getClass().getClassLoader()).getCache("prices");
 		CompletableFuture<String> row = new CompletableFuture<>();
 		List<CompletableFuture<String>> loads = new ArrayList<>();

@@ -51,7 +51,8 @@ class CacheRecipeContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "false, ''", "true, ''", "true, true" })
-	void evictionFromACacheStoredInABeanFieldShouldApplyOnBothInstances(boolean bootsManager, String direct, CapturedOutput output) {
+	void evictionFromACacheStoredInABeanFieldShouldApplyOnBothInstances(boolean bootsManager, String direct,
+			CapturedOutput output) {
 		List<ConfigurableApplicationContext> instances = Stream
 			.generate(() -> this.cluster.start(bootsManager ? Caching.class : Application.class, this.cluster::control,
 					"macula.gossip.cache.names=tokens,roles", "macula.gossip.cache.direct-evictions=" + direct))

@@ -125,7 +125,9 @@ class CacheSetupContractTests {
 			TestTransactions.commit(() -> way.evict(sender, prices(sender), "a"));
 			assertThat(Changes.sent(sender) - sent).as("number of evictions sent for one %s operation", way).isOne();
 			Changes.deliver(this.cluster, sender, receiver);
-			assertThat(prices(receiver).get("a")).as("the receiver drops its entry after a %s operation on the sender", way).isNull();
+			assertThat(prices(receiver).get("a"))
+				.as("the receiver drops its entry after a %s operation on the sender", way)
+				.isNull();
 		}
 		assertThat(Changes.sent(receiver)).isZero();
 		assertThat(Warnings.in(output)).isEmpty();
@@ -258,7 +260,8 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "*,1", "'*,prices',0" })
-	void whenCacheOfACustomClassIsSelectedOnlyByTheWildcardShouldWarn(String names, int warnings, CapturedOutput output) {
+	void whenCacheOfACustomClassIsSelectedOnlyByTheWildcardShouldWarn(String names, int warnings,
+			CapturedOutput output) {
 		ApplicationContext context = start(managerOf(new Traced(new CaffeineCacheManager().getCache("prices"))),
 				"macula.gossip.cache.names=" + names);
 		Way.CACHE_EVICT.evict(context, prices(context), "a");

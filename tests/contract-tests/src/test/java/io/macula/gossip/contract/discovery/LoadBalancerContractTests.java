@@ -106,7 +106,8 @@ class LoadBalancerContractTests {
 					.atMost(Duration.ofSeconds(20))
 					.ignoreExceptions()
 					.untilAsserted(() -> assertThat(call(caller, service, setup))
-						.as("names of the servers that answered the calls to service %s (reactive: %s)", service, reactive)
+						.as("names of the servers that answered the calls to service %s (reactive: %s)", service,
+								reactive)
 						.matches(setup.responses()));
 			}
 			assertThat(caller.getBean(DiscoveryClient.class).getInstances("joined-" + setup)).hasSize(3)

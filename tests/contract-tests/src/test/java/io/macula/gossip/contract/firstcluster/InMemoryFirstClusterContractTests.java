@@ -195,7 +195,8 @@ class InMemoryFirstClusterContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "first-half${unset}second-half", "first-half${my.key}second-half" })
-	void whenAnEmptyVariableOverridesASecretContainingAPlaceholderShouldNotLogTheSecret(String key, CapturedOutput output) {
+	void whenAnEmptyVariableOverridesASecretContainingAPlaceholderShouldNotLogTheSecret(String key,
+			CapturedOutput output) {
 		LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
 		logging.setLogLevel("io.macula", LogLevel.DEBUG);
 		try {

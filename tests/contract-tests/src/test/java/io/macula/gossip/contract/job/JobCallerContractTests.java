@@ -148,7 +148,8 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenAJobIsCalledDuringItsCatchUpRunShouldWarnOnlyIfADifferentJobsCallIsSkipped(CapturedOutput output) throws Exception {
+	void whenAJobIsCalledDuringItsCatchUpRunShouldWarnOnlyIfADifferentJobsCallIsSkipped(CapturedOutput output)
+			throws Exception {
 		ApplicationContext leader = start(Slow.class);
 		Slow job = leader.getBean(Slow.class);
 		try {

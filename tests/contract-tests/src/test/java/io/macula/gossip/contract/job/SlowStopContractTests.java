@@ -91,7 +91,8 @@ class SlowStopContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { OnTheScheduler.class, OnAnExecutorThatWaits.class })
-	void whenAwaitTerminationLetsAJobFinishShouldLogTheShutdownDelayWithoutAWarning(Class<?> application, CapturedOutput output) {
+	void whenAwaitTerminationLetsAJobFinishShouldLogTheShutdownDelayWithoutAWarning(Class<?> application,
+			CapturedOutput output) {
 		ConfigurableApplicationContext context = start(application, false, TIMEOUT,
 				"spring.task.scheduling.shutdown.await-termination=true",
 				"spring.task.scheduling.shutdown.await-termination-period=30s");

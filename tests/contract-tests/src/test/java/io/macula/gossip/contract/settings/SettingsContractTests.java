@@ -119,7 +119,8 @@ class SettingsContractTests {
 
 	private static void awaitLinked(RowCluster cluster, String description, int leaders) {
 		Awaitility.await(description).untilAsserted(() -> {
-			assertThat(cluster.links()).as("each of the two nodes has exactly one link (known nodes: %s)", cluster).containsExactly(1, 1);
+			assertThat(cluster.links()).as("each of the two nodes has exactly one link (known nodes: %s)", cluster)
+				.containsExactly(1, 1);
 			assertThat(cluster.health()).allMatch((health) -> health.startsWith("UP"));
 			assertThat(cluster.leaderships()).filteredOn(Leadership::isLeader).hasSize(leaders);
 			assertThat(cluster.leaderships().stream().map(Leadership::getLeader).distinct()).hasSizeLessThan(2);

@@ -73,7 +73,8 @@ class UnsetVariableContractTests {
 			assertThat(context.getBean(GossipProperties.class)).usingRecursiveComparison()
 				.ignoringFields("secret", "autoStartup", "distribution.threads")
 				.isEqualTo(new GossipProperties());
-			assertThat(Cluster.service(context).isRunning()).as("the node runs only if the test class enables gossip").isEqualTo(test != Plain.class);
+			assertThat(Cluster.service(context).isRunning()).as("the node runs only if the test class enables gossip")
+				.isEqualTo(test != Plain.class);
 		});
 		assertThat(names).allSatisfy((name) -> assertThat(Warnings.in(output)).as("warnings about %s", name)
 			.filteredOn((line) -> line.contains("'" + name + "'"))
@@ -129,7 +130,8 @@ class UnsetVariableContractTests {
 				(context) -> assertThat(context.getBean("gossipHealthGroupMonitor")).isInstanceOf(Lifecycle.class));
 		assertThatException()
 			.isThrownBy(() -> load(WithALateVariable.class, Stream.of("macula.gossip.leader.enabled=${LEADER}"),
-					(context) -> assertThat(context).as("start-up fails if only a placeholder configurer can resolve leader.enabled")
+					(context) -> assertThat(context)
+						.as("start-up fails if only a placeholder configurer can resolve leader.enabled")
 						.isNull()))
 			.withStackTraceContaining("leader.enabled");
 	}

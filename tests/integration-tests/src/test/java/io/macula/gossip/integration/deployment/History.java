@@ -70,7 +70,8 @@ final class History {
 				long at = Long.parseLong(request[1]);
 				count(request[0] + (isFaultFree(at, at) ? "" : " during faults"), 1);
 				assertThat(request[0].equals("request") || !isFaultFree(at, at))
-					.as(() -> "HTTP requests fail only during an injected fault: " + String.join(" ", request) + "\n" + process.log())
+					.as(() -> "HTTP requests fail only during an injected fault: " + String.join(" ", request) + "\n"
+							+ process.log())
 					.isTrue();
 			}
 		}
@@ -88,12 +89,13 @@ final class History {
 			else if (run.process() != before.process()) {
 				long skipped = Math.max(0, Math.round((double) (run.begin() - before.begin()) / SECOND) - 1);
 				assertThat(run.begin())
-					.as(() -> "a job execution starts only after the previous execution has ended\n" + run.process().log())
+					.as(() -> "a job execution starts only after the previous execution has ended\n"
+							+ run.process().log())
 					.isGreaterThan(before.end());
 
 				assertThat(skipped)
-					.as(() -> "number of job executions skipped during a graceful change of leader\n" + before.process().log()
-							+ run.process().log())
+					.as(() -> "number of job executions skipped during a graceful change of leader\n"
+							+ before.process().log() + run.process().log())
 					.isLessThanOrEqualTo(1);
 				count("orderly handovers", 1);
 				count("runs skipped in orderly handovers", skipped);
@@ -109,7 +111,8 @@ final class History {
 			Run run = runs.get(i);
 			if (isFaultFree(before.begin(), run.begin())) {
 				assertThat(run.begin())
-					.as(() -> "a job execution starts only after the previous execution has ended\n" + run.process().log())
+					.as(() -> "a job execution starts only after the previous execution has ended\n"
+							+ run.process().log())
 					.isGreaterThan(before.end());
 				if (others.stream()
 					.anyMatch((other) -> other.process() != before.process() && other.begin() > before.begin()
@@ -142,7 +145,8 @@ final class History {
 		for (ShopProcess process : this.processes) {
 			assertThat(process.reports("job-end").size() < 2
 					|| runs.stream().anyMatch((run) -> run.begin() > process.startedAt()))
-				.as(() -> "the daily job has run on some instance since this leader's process started\n" + process.log())
+				.as(() -> "the daily job has run on some instance since this leader's process started\n"
+						+ process.log())
 				.isTrue();
 		}
 	}
@@ -173,7 +177,9 @@ final class History {
 					count("events reported as missed", value);
 				}
 				else {
-					assertThat(value).as(() -> "events from " + report[1] + " have no unreported gap in their sequence numbers\n" + receiver.log())
+					assertThat(value)
+						.as(() -> "events from " + report[1] + " have no unreported gap in their sequence numbers\n"
+								+ receiver.log())
 						.isEqualTo(next.getOrDefault(report[1], value));
 					next.put(report[1], value + 1);
 					count("events received", 1);
@@ -195,8 +201,8 @@ final class History {
 			}
 		}
 		assertThat(last)
-			.as(() -> "sequence number of the last event from %s that %s received or reported as missed\n%s".formatted(name,
-					receiver.name(), receiver.log()))
+			.as(() -> "sequence number of the last event from %s that %s received or reported as missed\n%s"
+				.formatted(name, receiver.name(), receiver.log()))
 			.isEqualTo(sender.reports("published").size());
 	}
 
@@ -235,7 +241,8 @@ final class History {
 				List<Long> ticks = next.process().printed("tick").stream().map(Long::valueOf).toList();
 				int margin = isFaultFree(before.at(), next.at()) ? 0 : 1;
 				assertThat(LongStream.range(before.second() + 1 + margin, next.second() - margin))
-					.as(() -> "each cron execution that was skipped during a change of leader is logged as missed\n" + next.process().log())
+					.as(() -> "each cron execution that was skipped during a change of leader is logged as missed\n"
+							+ next.process().log())
 					.allMatch((second) -> reported.contains(second)
 							|| (second > ticks.get(0) && !ticks.contains(second)));
 			}

@@ -151,7 +151,8 @@ class BusTests {
 	}
 
 	@Test
-	void whenASpringCloudStreamBinderIsPresentShouldNotCreateTheGossipBusBridge(@TempDir Path directory) throws Exception {
+	void whenASpringCloudStreamBinderIsPresentShouldNotCreateTheGossipBusBridge(@TempDir Path directory)
+			throws Exception {
 		Files.writeString(Files.createDirectory(directory.resolve("META-INF")).resolve("spring.binders"),
 				"kafka:KafkaBinderConfiguration");
 		try (URLClassLoader loader = new URLClassLoader(new URL[] { directory.toUri().toURL() },

@@ -94,7 +94,8 @@ class LostLinkIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "macula", "libcluster" })
-	void whenClusterHasNoSecretFollowerShouldTakeOverAfterALeaderCrashButNotAfterALinkReset(String protocol) throws Exception {
+	void whenClusterHasNoSecretFollowerShouldTakeOverAfterALeaderCrashButNotAfterALinkReset(String protocol)
+			throws Exception {
 		String[] open = { LEADER, DEBUG, "macula.gossip.trust-open-cluster=true",
 				"macula.gossip.protocol=" + protocol };
 		Instance leader = this.cluster.launchOpen(this.lan, 1, open);

@@ -83,7 +83,8 @@ class QuartzRecipeTests {
 	}
 
 	@Test
-	void whenQuartzJobStoreIsInMemoryFollowerShouldPauseAndResumeTheJobThroughAClusterEvent() throws SchedulerException {
+	void whenQuartzJobStoreIsInMemoryFollowerShouldPauseAndResumeTheJobThroughAClusterEvent()
+			throws SchedulerException {
 		ApplicationContext leader = startInMemory("first");
 		ApplicationContext follower = startInMemory("second");
 		assertThat(leader.getBean(Leadership.class).isLeader()).isTrue();

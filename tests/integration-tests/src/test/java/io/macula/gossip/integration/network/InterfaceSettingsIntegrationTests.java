@@ -22,8 +22,8 @@ class InterfaceSettingsIntegrationTests {
 	@CsvSource({ "none, 10.78, false, '', true", "eth0, '', false, '', true", "none, 10.77, false, '', false",
 			"none, 192.168, false, '', false", "none, 10.78, false, eth0, false", "none, 10.78, true, '', false",
 			"eth0, 10.77, true, '', true" })
-	void whenSpringCloudInetUtilsPrefersADifferentInterfaceThanGossipShouldWarnOnce(String ignored, String preferred, boolean siteLocal,
-			String interfaces, boolean warns) {
+	void whenSpringCloudInetUtilsPrefersADifferentInterfaceThanGossipShouldWarnOnce(String ignored, String preferred,
+			boolean siteLocal, String interfaces, boolean warns) {
 		try (Lan lan = new Lan(1); Cluster cluster = new Cluster()) {
 			lan.run("plug", 1, 2);
 			lan.run("exec", 1, "ip", "route", "add", "default", "dev", "eth0");

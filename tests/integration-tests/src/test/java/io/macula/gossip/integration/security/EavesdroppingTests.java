@@ -99,7 +99,8 @@ class EavesdroppingTests {
 			.getBean(GossipClusterService.class);
 		this.cluster.startUnconnected("orders", Application.class, behindAProxy());
 		Awaitility.await().until(() -> firstBytes.size() >= 6);
-		assertThat(firstBytes).as("all traffic through the proxy starts with a TLS record type: handshake (22) or alert (21)")
+		assertThat(firstBytes)
+			.as("all traffic through the proxy starts with a TLS record type: handshake (22) or alert (21)")
 			.isSubsetOf((byte) 22, (byte) 21);
 		assertThat(first.getConnected()).isEmpty();
 	}
