@@ -14,8 +14,7 @@ import io.macula.gossip.testing.ChildProcess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host with one process that runs several nodes of one cluster, and the events that
- * they report.
+ * A virtual host that runs several nodes of one cluster in a single process. It records the events that those nodes report.
  */
 final class SoakHost implements AutoCloseable {
 

@@ -225,7 +225,7 @@ final class SoakScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Count the down events since the last call, and then clear all recorded events. A
+	 * Return the unexpected down events since the last call, and clear all recorded events. A
 	 * down event is unexpected if {@code mayGoDown} rejects it, or if the node has
 	 * already reported the same peer as down in that period.
 	 * @param mayGoDown tests whether a down event is allowed, given the host numbers of
