@@ -82,7 +82,7 @@ class EvictionQueuesTests {
 	}
 
 	@Test
-	void whenLocalKeyRecordDiffersFromTheSendersRecordShouldEvictAllKeysOfThatType() throws InterruptedException {
+	void whenKeyClassHasDifferentFieldsOnTheSenderShouldEvictAllKeysOfThatClass() throws InterruptedException {
 		record Sku(String name, int size) {
 		}
 		Cache cache = new ConcurrentMapCache("prices");
