@@ -14,7 +14,7 @@ import static org.mockito.Mockito.mock;
 class ServiceCatalogTests {
 
 	@Test
-	void whenApplicationIsStillStartingLookUpShouldWaitForAServiceInstance() {
+	void lookUpShouldWaitForAServiceInstanceDuringStartUp() {
 		GossipClusterService cluster = mock(GossipClusterService.class);
 		given(cluster.isRunning()).willReturn(true);
 		AtomicInteger lookUps = new AtomicInteger();
