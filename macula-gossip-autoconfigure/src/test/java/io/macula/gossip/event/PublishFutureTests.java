@@ -18,7 +18,7 @@ class PublishFutureTests {
 	private PublishFuture future;
 
 	@Test
-	void joinGetAndThenApplyShouldEachRequestDeliveryConfirmation() throws Exception {
+	void waitingForTheResultShouldRequestDeliveryConfirmation() throws Exception {
 		assertThat(completedOnRequest().join()).isSameAs(RESULT);
 		assertThat(completedOnRequest().get()).isSameAs(RESULT);
 		assertThat(completedOnRequest().get(0, TimeUnit.SECONDS)).isSameAs(RESULT);
