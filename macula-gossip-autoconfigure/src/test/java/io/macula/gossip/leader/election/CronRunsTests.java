@@ -40,7 +40,7 @@ class CronRunsTests {
 	}
 
 	@Test
-	void whenTheNextLeaderStartedAfterARunWasDueShouldStillReportItAsMissed() {
+	void newLeaderShouldReportACronRunThatWasMissedBeforeItsOwnStartUp() {
 		this.leader.running("job", 10_001);
 		CronRuns newcomer = startedAt(25_000);
 		newcomer.merge(this.leader.report());

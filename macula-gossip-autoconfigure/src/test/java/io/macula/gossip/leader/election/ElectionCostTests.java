@@ -39,7 +39,7 @@ class ElectionCostTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 10, 30 })
-	void whenAllFollowersArePausedBrieflyEachShouldCallOnlyTheLeader(int size) {
+	void eachFollowerShouldMakeOneRemoteCallAfterAShortPause(int size) {
 		SimulatedApplication application = start(size);
 		assertThat(calls(application,
 				() -> application.running.stream().skip(1).forEach((instance) -> instance.node.pause(25))))

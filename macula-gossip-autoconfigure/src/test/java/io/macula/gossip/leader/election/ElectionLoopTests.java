@@ -64,7 +64,7 @@ class ElectionLoopTests {
 	private long version;
 
 	@Test
-	void whenAWithdrawnVoteBreaksTheQuorumLeaderShouldStepDownImmediately() {
+	void leaderShouldStepDownImmediatelyWhenItHasTooFewVotes() {
 		start(2, A);
 		this.responses.put(A, claim(0, false, SELF));
 		run(10);
@@ -74,7 +74,7 @@ class ElectionLoopTests {
 	}
 
 	@Test
-	void nodeShouldVoteForANewCandidateOnlyAfterTheOldCandidateConfirmsTheWithdrawal() {
+	void nodeShouldChangeItsVoteOnlyAfterThePreviousCandidateAcknowledgesTheChange() {
 		start(2, A, B);
 		this.responses.put(A, claim(1, false, A));
 		this.responses.put(B, claim(2, false, A));
@@ -114,7 +114,7 @@ class ElectionLoopTests {
 	}
 
 	@Test
-	void whenLeadersLinkWasReplacedDuringAPauseLeaderShouldStepDown() {
+	void pausedLeaderShouldStepDownIfAFollowerReconnectedDuringThePause() {
 		start(1, A);
 		this.responses.put(A, claim(0, false, SELF));
 		run(10);

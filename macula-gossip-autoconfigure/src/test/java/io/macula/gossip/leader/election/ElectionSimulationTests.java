@@ -37,7 +37,7 @@ class ElectionSimulationTests {
 	};
 
 	@Test
-	void whenFaultsHaveEndedEachPartitionWithAQuorumShouldHaveOneLeader() {
+	void eachPartitionWithAQuorumShouldHaveOneLeaderAfterRandomFaults() {
 		forSeeds((random) -> {
 			int minimum = 1 + random.nextInt(3);
 			SimulatedElection cluster = new SimulatedElection(random, minimum);
@@ -115,7 +115,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenANewNodeStartedInAnotherPartitionShouldNotReplaceTheLeader() {
+	void newNodeShouldNotReplaceTheLeaderAfterAPartitionHeals() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = new SimulatedElection(random, 1);
 			IntStream.range(0, 3).forEach((i) -> cluster.join(0));
@@ -146,7 +146,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenNodesHaveDifferentTimeoutsPausingANodeShouldNotCauseTwoLeaders() {
+	void pausingANodeShouldNotCauseTwoLeadersEvenIfTimeoutsDiffer() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = new SimulatedElection(random, 1);
 			for (int size = SimulatedElection.size(random) - random.nextInt(2); size > 0; size--) {
@@ -164,7 +164,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenPauseIsShorterThanLinkTimeoutLeaderShouldKeepLeadership() {
+	void leaderShouldKeepLeadershipAfterAPauseShorterThanTheLinkTimeout() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = new SimulatedElection(random, 1);
 			cluster.timeout = Duration.ofSeconds(30);
@@ -225,7 +225,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenAPartitionHealsTheOldLeaderShouldNotLeadUntilTheCurrentLeaderHasFinished() {
+	void twoNodesShouldNeverDoLeaderWorkAtTheSameTimeAfterAPartitionHeals() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = joined(random, 3, 2);
 			cluster.nodes().get(0).side = 1;
@@ -301,7 +301,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenClusterMixesNodesWithAndWithoutAnEnvironmentEachNodeShouldHaveOneLeader() {
+	void eachNodeShouldHaveOneLeaderEvenIfOnlySomeNodesSetAnEnvironment() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = new SimulatedElection(random, 1);
 			for (int change = 0; change < 7; change++) {
@@ -312,7 +312,7 @@ class ElectionSimulationTests {
 				cluster.run(SETTLE, NOTHING);
 				for (SimulatedElection.Node node : cluster.nodes()) {
 					assertThat(cluster.leaders())
-						.as("each node has exactly one leader that serves its environment; nodes: %s", cluster.nodes())
+						.as("each node has exactly one leader for its environment; nodes: %s", cluster.nodes())
 						.filteredOn(
 								(leader) -> node.environment.isEmpty() ? leader.name().equals(cluster.leaderAt(node))
 										: leader.environment.isEmpty() || leader.environment.equals(node.environment))
@@ -353,7 +353,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenTheLeaderCrashesShouldDelayFailoverOnlyIfItsHostDropsConnections() {
+	void failoverShouldBeDelayedOnlyIfTheHostOfTheCrashedLeaderIsUnreachable() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = joined(random, 2 + random.nextInt(2), 1);
 			cluster.delaySteps = 1;
@@ -442,7 +442,7 @@ class ElectionSimulationTests {
 			List<SimulatedElection.Node> leaders = cluster.leaders().stream().filter(side::contains).toList();
 			boolean expected = side.size() >= minimum && side.stream().anyMatch((node) -> node.ready);
 			assertThat(leaders)
-				.as("the partition %s has one leader if it has a quorum and a ready node, and none otherwise", side)
+				.as("number of leaders in partition %s (a leader needs a quorum and must be ready)", side)
 				.hasSize(expected ? 1 : 0)
 				.allMatch((leader) -> leader.ready);
 			assertThat(side).extracting(cluster::leaderAt).containsOnly(expected ? leaders.get(0).name() : null);

@@ -60,7 +60,7 @@ class JobSimulationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "20000,23000,0", "60000,33000,1" })
-	void whenAJobIsRenamedNewLeaderShouldWaitUntilTheOldJobEndsOrHandoverTimesOut(long duration, long begin,
+	void renamedJobShouldWaitForTheOldJobToFinishOrForATimeout(long duration, long begin,
 			int warnings) {
 		SimulatedJob export = new SimulatedJob("export", SimulatedJob.Kind.FIXED_DELAY, 100_000, duration);
 		SimulatedInstance old = start(export);
@@ -88,7 +88,7 @@ class JobSimulationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true,20000,1", "false,0,0" })
-	void whenLeaderExitsDuringAJobSuccessorShouldSkipTheJobFor20SecondsUnlessLeaderCrashed(boolean left, long skipped,
+	void newLeaderShouldDelayAnInterruptedJobUnlessThePreviousLeaderCrashed(boolean left, long skipped,
 			int warnings) {
 		SimulatedJob export = new SimulatedJob("export", SimulatedJob.Kind.CRON, 2_000, 600_000);
 		SimulatedInstance leader = start(export);
@@ -117,7 +117,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void whenLeaderStopsBeforeExecutingADelayedCronRunSuccessorShouldReportItAsMissed() {
+	void newLeaderShouldReportACronRunAsMissedIfThePreviousLeaderStoppedBeforeRunningIt() {
 		SimulatedInstance leader = start(CRON);
 		SimulatedInstance follower = start(CRON);
 		leader.keepBusy(15_000);
@@ -130,7 +130,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void whenTheLeaderIsPausedDuringAPartitionShouldReportRunAsPossiblyMissed() {
+	void newLeaderShouldReportACronRunAsPossiblyMissedDuringAPartition() {
 		SimulatedInstance leader = start(CRON);
 		SimulatedInstance successor = start(CRON);
 		SimulatedInstance apart = start(CRON);

@@ -17,7 +17,7 @@ class LeadershipEventsTests {
 	private final CompletableFuture<Void> released = new CompletableFuture<>();
 
 	@Test
-	void whenABlockedListenerIsAbandonedShouldReportItsClassAndEvent() {
+	void blockedListenerShouldBeReportedWithItsClassAndEvent() {
 		SimpleApplicationEventMulticaster multicaster = new SimpleApplicationEventMulticaster();
 		multicaster.addApplicationListener(this::block);
 		LeadershipEvents events = new LeadershipEvents(mock(Leadership.class),

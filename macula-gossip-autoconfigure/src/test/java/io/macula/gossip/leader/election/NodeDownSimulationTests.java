@@ -81,7 +81,7 @@ class NodeDownSimulationTests {
 	}
 
 	@Test
-	void whenInstanceStopsWithoutALeaderShouldLogTheUnhandledNodeDown() {
+	void stoppingNodeShouldLogNodeDownEventsThatNoLeaderHandled() {
 		List<SimulatedInstance> all = start(new Random(0), 2, 2);
 		this.application.kill(all.get(0));
 		this.application.run(3_000);
