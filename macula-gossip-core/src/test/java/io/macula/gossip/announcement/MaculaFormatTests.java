@@ -179,7 +179,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void whenNodeNameContainsAHashSignShouldNotMistakeTheRestOfALeaveMessageForASignature() {
+	void hashSignInANodeNameShouldNotBeMistakenForTheStartOfASignature() {
 		NodeName name = NodeName.of("a#" + "b".repeat(47) + "@hh");
 		byte[] leaveMessage = this.open.leave(name, 1_790_000_000_123L);
 		assertThat(leaveMessage[leaveMessage.length - 65]).isEqualTo((byte) '#');
