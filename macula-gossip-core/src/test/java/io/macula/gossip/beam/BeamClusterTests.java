@@ -145,7 +145,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void whenEveryDialRequiresAChallengeShouldWaitForTheBeamNodeToReconnect() throws Exception {
+	void whenBeamNodeIgnoresChallengesShouldWaitForItToReconnect() throws Exception {
 		GossipClusterService jvm = jvm("macula", "hush", "cookie",
 				(links) -> links.setConnectTo(ConnectTo.PROVEN_EACH_TIME));
 		start(jvm);
@@ -174,7 +174,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void pausedBeamNodeShouldBeReportedDownOnlyIfThePauseExceedsThreeSeconds() throws Exception {
+	void beamNodeShouldStayUpDuringAShortPauseAndGoDownDuringALongOne() throws Exception {
 		GossipClusterService jvm = this.cluster.node(JVM,
 				(builder) -> links(builder, "cookie").interval(Duration.ofMillis(1500)).listener(this.recorder));
 		start(jvm);

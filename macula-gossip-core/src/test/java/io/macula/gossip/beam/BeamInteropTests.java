@@ -153,7 +153,7 @@ class BeamInteropTests {
 	@Tag("once")
 	@ParameterizedTest(name = "{0}, hidden {1}")
 	@CsvSource({ "MACULA, true", "MACULA, false", "LIBCLUSTER, true", "LIBCLUSTER, false" })
-	void whenRestartedBeamNodeLinksBeforeItsFirstAnnouncementBothNodesShouldReportEachOtherUp(Protocol protocol,
+	void restartedBeamNodeShouldBeReportedUpEvenBeforeItsFirstAnnouncement(Protocol protocol,
 			boolean hidden) throws Exception {
 		GossipClusterService jvm = jvm(protocol, "hush", hidden, this.cluster.epmdPort());
 		jvm.start();
@@ -197,7 +197,7 @@ class BeamInteropTests {
 
 	@ParameterizedTest(name = "{0}")
 	@ValueSource(strings = { "", "hush" })
-	void whenMaculaDoesNotRedialARestartedHiddenNodeShouldSuggestSettingHiddenToFalse(String secret) throws Exception {
+	void whenBeamNodeDoesNotReconnectShouldSuggestDisablingHiddenMode(String secret) throws Exception {
 		GossipClusterService other = other(Protocol.MACULA);
 		other.start();
 		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM.toString(), settings(Protocol.MACULA, secret))) {
@@ -221,7 +221,7 @@ class BeamInteropTests {
 	 * Macula's gossip process.
 	 */
 	@Test
-	void whenAnnouncementCarriesAPortShouldNotCrashMaculasSignatureCheck() throws Exception {
+	void announcementWithAPortShouldNotCrashTheSignatureCheckOnABeamNode() throws Exception {
 		// Start a node that provides the embedded EPMD
 		other(Protocol.MACULA).start();
 		byte[] datagram = new MaculaFormat(List.of(), 1).announcement(JVM, 45_892);

@@ -31,7 +31,7 @@ class EpmdNeighbourTests {
 	private static final String NAMES = "exec 3<>/dev/tcp/10.78.0.1/4369; printf '\\x00\\x01n' >&3; timeout 10 cat <&3 2>/dev/null | tail -c +5";
 
 	@Test
-	void whenUnrelatedErlangNodeUsesTheEmbeddedEpmdShouldListItOnAllInterfacesWithAWarning() throws Exception {
+	void embeddedEpmdShouldServeAnUnrelatedErlangNodeAndLogAWarning() throws Exception {
 		try (HostLan lan = new HostLan(2)) {
 			lan.run("plug", 1, 2);
 			lan.run("plug", 2, 2);
