@@ -39,7 +39,7 @@ class DetectionTimeTests {
 	}
 
 	@Test
-	void whenNodeJoinsStopsOrIsKilledOtherNodesShouldReportTheChangeWithinASecond() throws Exception {
+	void shouldDetectNewStoppedAndKilledNodesWithinASecond() throws Exception {
 		// Wait for this node before starting the rest, so that it is the node that runs
 		// the embedded EPMD (Erlang's port mapper)
 		JvmPeer first = this.hosts.startOnLoopback("first");

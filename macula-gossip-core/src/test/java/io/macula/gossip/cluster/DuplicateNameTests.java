@@ -83,7 +83,7 @@ class DuplicateNameTests {
 	@ParameterizedTest
 	@NullSource
 	@ValueSource(strings = "cookie")
-	void whenTwoNodesShareANameNewNodesShouldLinkToTheNodeThatStartedFirst(@Nullable String cookie) throws Exception {
+	void whenANameIsUsedTwiceShouldLinkToTheNodeThatStartedFirst(@Nullable String cookie) throws Exception {
 		GossipClusterService first = nodeWithLongInterval(NAME.value(), cookie);
 		GossipClusterService second = nodeWithLongInterval(NAME.value(), cookie);
 		first.start();

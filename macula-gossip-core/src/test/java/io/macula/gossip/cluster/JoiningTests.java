@@ -32,7 +32,7 @@ class JoiningTests {
 	}
 
 	@Test
-	void whenStartIsInProgressShouldReportJoiningButNotYetFindingNodes() {
+	void nodeShouldReportThatItIsJoiningWhileItStarts() {
 		InstantSource clock = this::recordStateDuringStart;
 		this.node = this.cluster.linkedNode("a@127.0.0.1", (builder) -> builder.clock(clock.withZone(ZoneOffset.UTC)));
 		for (int start = 0; start < 2; start++) {

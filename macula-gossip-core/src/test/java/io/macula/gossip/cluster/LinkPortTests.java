@@ -39,7 +39,7 @@ class LinkPortTests {
 	@ParameterizedTest
 	@NullSource
 	@ValueSource(strings = "cookie")
-	void whenNoEpmdIsRunningJvmNodesShouldStillLink(@Nullable String cookie) {
+	void jvmNodesShouldLinkWithoutEpmd(@Nullable String cookie) {
 		UnaryOperator<GossipClusterBuilder> withoutEpmd = (builder) -> builder.links((links) -> {
 			links.setEmbeddedEpmd(false);
 			links.setCookie(cookie);

@@ -62,7 +62,7 @@ class PeerClusterTests {
 	}
 
 	@Test
-	void whenTwoNodesShareAHostAndPortOnlyOneNodeShouldReceiveUnicastAnnouncements() {
+	void unicastAnnouncementsShouldReachOnlyOneOfTwoNodesThatShareAPort() {
 		List<GossipClusterService> multicast = List.of(this.cluster.node("a@127.0.0.1"),
 				this.cluster.node("b@127.0.0.1"));
 		multicast.forEach(GossipClusterService::start);

@@ -32,7 +32,7 @@ class PeerExchangeTests {
 	}
 
 	@Test
-	void whenAuthenticatedNodesConfigureTheSameSinglePeerShouldFormAFullMesh() {
+	void authenticatedNodesShouldFindEachOtherThroughOneSharedPeer() {
 		List<GossipClusterService> nodes = startNodesWithOneSeed((builder) -> builder);
 		Awaitility.await().until(() -> TestCluster.isFullMesh(nodes, (name) -> false));
 		Awaitility.await()

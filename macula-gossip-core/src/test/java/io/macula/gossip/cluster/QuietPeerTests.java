@@ -82,7 +82,7 @@ class QuietPeerTests {
 	}
 
 	@Test
-	void whenLinkedNodeNeverAnnouncedItselfShouldMonitorItByKeepAlivesInsteadOfProbes() throws Exception {
+	void nodeThatSendsNoAnnouncementsShouldStayUpUntilItsKeepAlivesStop() throws Exception {
 		Thread ticking = link();
 		await().until(() -> this.ticks.get() == 5);
 		assertThat(this.recorder.events).containsExactly("NodeDiscoveredEvent " + QUIET, "NodeUpEvent " + QUIET);

@@ -118,7 +118,7 @@ class ReadinessTests {
 	}
 
 	@Test
-	void whenMembershipIsUnchangedGetTrustedNodesShouldReturnTheSameInstance() {
+	void getTrustedNodesShouldReturnTheSameObjectUntilMembershipChanges() {
 		GossipClusterService a = start("a", UnaryOperator.identity());
 		awaitLink(a, start("b", UnaryOperator.identity()));
 		assertThat(a.getTrustedNodes()).isSameAs(a.getTrustedNodes());

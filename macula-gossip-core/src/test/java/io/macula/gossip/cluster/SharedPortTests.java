@@ -51,7 +51,7 @@ class SharedPortTests {
 	}
 
 	@Test
-	void whenUnicastPortIsTakenShouldLinkByMulticastAndLogTheLimitation(CapturedOutput output) {
+	void whenUnicastPortIsTakenShouldLogThatOnlyMulticastIsUsed(CapturedOutput output) {
 		UnaryOperator<GossipClusterBuilder> linked = (builder) -> builder.connectionMode(ConnectionMode.DISTRIBUTION)
 			.secret("a long random text");
 		GossipClusterService a = this.cluster.node("a@127.0.0.1", linked);

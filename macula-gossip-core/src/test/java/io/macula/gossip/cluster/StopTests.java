@@ -205,7 +205,7 @@ class StopTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void whenNodeThatServesEpmdStopsRemainingNodesShouldLogNoConnectionProblem(CapturedOutput output) throws Exception {
+	void stoppingTheNodeThatRunsEpmdShouldNotCauseConnectionWarnings(CapturedOutput output) throws Exception {
 		try (WireScript script = new WireScript(this.cluster.epmdPort())) {
 			GossipClusterService serving = node("serving");
 			GossipClusterService other = node("other");
