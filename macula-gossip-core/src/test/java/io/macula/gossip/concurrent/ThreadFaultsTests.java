@@ -25,7 +25,7 @@ class ThreadFaultsTests {
 	}
 
 	@Test
-	void ordinaryExceptionShouldBeRecordedByRecordFailureButNotByRecordIfError() {
+	void ordinaryExceptionShouldBeRecordedOnlyWhenReportedAsAFailure() {
 		ThreadFaults.recordIfError(new IllegalStateException("a stranger's"));
 		assertThat(ThreadFaults.recentFailure(this.begun)).isNull();
 		ThreadFaults.recordFailure(new IOException("Too many open files"));
