@@ -99,7 +99,7 @@ class EpmdClientTests {
 	}
 
 	@Test
-	void whenNodeIsRegisteredLookUpShouldReturnIt() throws Exception {
+	void lookUpShouldReturnARegisteredNode() throws Exception {
 		try (ScriptedPeer peer = ScriptedPeer
 			.answering("7700" + "10e1" + "48" + "00" + "0006" + "0005" + "000161" + "0003" + "787878")) {
 			assertThat(client(peer).lookUp("a")).contains(new EpmdNode("a", 4321, true, 5, 6));
@@ -108,7 +108,7 @@ class EpmdClientTests {
 	}
 
 	@Test
-	void whenNodeIsNotRegisteredLookUpShouldReturnEmpty() throws Exception {
+	void lookUpShouldReturnEmptyForAnUnregisteredNode() throws Exception {
 		try (ScriptedPeer peer = ScriptedPeer.answering("7701")) {
 			assertThat(client(peer).lookUp("a")).isEmpty();
 		}
@@ -124,7 +124,7 @@ class EpmdClientTests {
 	}
 
 	@Test
-	void whenTimeoutNamePortOrVersionIsInvalidShouldThrow() {
+	void invalidArgumentsShouldBeRejected() {
 		Duration second = Duration.ofSeconds(1);
 		assertThatIllegalArgumentException().isThrownBy(() -> new EpmdClient("h", 4369, Duration.ZERO, second))
 			.withMessageContaining("Connect timeout PT0S");

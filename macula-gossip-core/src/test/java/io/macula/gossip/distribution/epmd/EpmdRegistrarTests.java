@@ -253,7 +253,7 @@ class EpmdRegistrarTests {
 	}
 
 	@Test
-	void whenRegistrarIsAlreadyClosedStartShouldThrow() {
+	void startShouldThrowAfterTheRegistrarIsClosed() {
 		EpmdRegistrar registrar = registrar("a", this.settings);
 		registrar.close();
 		assertThatIllegalStateException().isThrownBy(registrar::start).withMessageContaining("'a'");

@@ -60,7 +60,7 @@ class EpmdRegistryTests {
 		assertThat(last).hasValue(4294967295L);
 		assertThat(first).hasValue(4);
 		assertThat(last.getAsLong() % 3)
-			.as("the two-bit creation number for protocol version 5 differs before and after the overflow")
+			.as("a protocol version 5 node also gets a new creation number after the overflow")
 			.isNotEqualTo(first.getAsLong() % 3);
 	}
 

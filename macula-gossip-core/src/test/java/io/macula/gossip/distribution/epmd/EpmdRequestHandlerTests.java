@@ -51,7 +51,7 @@ class EpmdRequestHandlerTests {
 	}
 
 	@Test
-	void whenRegistrationSucceedsResponseShouldCarryTheRegisteredName() {
+	void responseToASuccessfulRegistrationShouldCarryTheName() {
 		EpmdResponse response = this.handler.handle(bytes("7804d24d00000600050001610000"), () -> true);
 		assertThat(response).isNotNull();
 		assertThat(response.registeredName()).isEqualTo("a");
@@ -101,7 +101,7 @@ class EpmdRequestHandlerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "7a61", "7a6100", "7a612062" })
-	void whenNodeIsNotRegisteredLookUpShouldReturnErrorCode(String hex) {
+	void lookUpShouldReturnAnErrorCodeForAnUnregisteredNode(String hex) {
 		assertThat(local(hex)).isEqualTo("7701");
 	}
 
