@@ -73,7 +73,7 @@ class ApplicationImportsTests {
 		used.retainAll(PUBLIC_TYPES.keySet());
 		assertThat(used).contains("GossipClusterBuilder", "GossipMessenger", "NodeUpEvent", "AtomTerm");
 		assertThat(used).allSatisfy(
-				(type) -> assertThat(PUBLIC_TYPES.get(type)).as("package of %s, which a documented snippet uses", type)
+				(type) -> assertThat(PUBLIC_TYPES.get(type)).as("%s is used in the docs, so it must be public API", type)
 					.isIn(PACKAGES));
 	}
 
@@ -81,7 +81,7 @@ class ApplicationImportsTests {
 	void packagesOutsideThePublicApiShouldBeMarkedInternal() {
 		assertThat(PUBLIC_TYPES).hasSizeGreaterThan(50);
 		PUBLIC_TYPES.forEach((type, name) -> assertThat(isInternal(name))
-			.as("the package of %s.%s is marked @Internal only if it is not public API", name, type)
+			.as("%s.%s is either public API or in an @Internal package, but not both", name, type)
 			.isEqualTo(!PACKAGES.contains(name)));
 	}
 

@@ -199,7 +199,7 @@ class ArchitectureTests {
 	 * has found on the class path.
 	 */
 	@Test
-	void onlyOptionalClassAndPackageScanShouldLoadClassesByName() {
+	void onlyAllowedHelpersShouldLoadClassesByName() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.doNotBelongToAnyOf(OptionalClass.class, PackageScan.class)
@@ -232,7 +232,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void processAndLinkPackagesShouldNotDependOnTheLinkLayerType() {
+	void linkLayerShouldNotBeUsedByTheProcessOrLinkPackage() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.resideInAnyPackage(ROOT + ".distribution.process", ROOT + ".distribution.link")

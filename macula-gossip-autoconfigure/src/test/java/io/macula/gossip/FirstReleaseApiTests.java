@@ -71,7 +71,7 @@ class FirstReleaseApiTests {
 	}
 
 	@Test
-	void fourArgumentFailureDetectionShouldSetEachTimeout() {
+	void failureDetectionMethodShouldSetAllFourTimeouts() {
 		AtomicReference<FailureDetectionSettings> settings = new AtomicReference<>();
 		this.builder
 			.failureDetection(Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofSeconds(3),
