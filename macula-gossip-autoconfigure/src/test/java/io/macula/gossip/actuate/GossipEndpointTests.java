@@ -67,7 +67,7 @@ class GossipEndpointTests {
 	}
 
 	@Test
-	void whenNodeIsMissingShouldExplainWhy() {
+	void endpointShouldExplainWhyANodeIsNotInTheCluster() {
 		NodeName missing = NodeName.of("orders@10.0.0.7");
 		given(this.service.explain(missing)).willReturn(List.of("It sleeps."));
 		assertThat(this.endpoint.node("default", "orders@10.0.0.7"))

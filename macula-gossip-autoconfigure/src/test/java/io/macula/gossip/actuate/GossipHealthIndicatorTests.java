@@ -24,7 +24,7 @@ class GossipHealthIndicatorTests {
 	private static final InetSocketAddress GROUP = new InetSocketAddress("230.1.1.251", 45892);
 
 	@Test
-	void whenServiceRunsWithoutOtherNodesOrProblemsShouldBeUp() {
+	void healthShouldBeUpWhenTheNodeRunsAlone() {
 		Health health = health(service(true), 0);
 		assertThat(health.getStatus()).isEqualTo(Status.UP);
 		assertThat(health.getDetails()).containsEntry("cluster", "default")
@@ -40,7 +40,7 @@ class GossipHealthIndicatorTests {
 	}
 
 	@Test
-	void whenStoppedShouldBeOutOfServiceRegardlessOfMinimumNodes() {
+	void stoppedServiceShouldBeReportedAsOutOfService() {
 		Health health = health(service(false), 3);
 		assertThat(health.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 		assertThat(health.getDetails()).containsEntry("cluster", "default")

@@ -99,7 +99,7 @@ class GossipMetricsTests {
 	}
 
 	@Test
-	void departuresMeterShouldIgnoreDownEventsCausedByStoppingTheLocalNode() {
+	void stoppingTheLocalNodeShouldNotCountOtherNodesAsDeparted() {
 		List<FunctionCounter> series = Stream.of("true", "false")
 			.map((graceful) -> this.registry.get("macula.gossip.departures")
 				.tag("graceful", graceful)

@@ -18,7 +18,7 @@ class LinkedNodesReportTests {
 
 	@ParameterizedTest
 	@CsvSource({ "PREFERRED,true", "OFF,false" })
-	void shouldReportLinkEncryptionAndPeersLearnedFromOtherNodes(Encryption encryption, boolean encrypted) {
+	void endpointShouldShowWhetherLinksAreEncrypted(Encryption encryption, boolean encrypted) {
 		try (LoopbackNodes nodes = new LoopbackNodes()) {
 			UnaryOperator<GossipClusterBuilder> viaSeed = (builder) -> builder.port(Loopback.freePort())
 				.peers(List.of("127.0.0.1:" + nodes.port))
