@@ -80,7 +80,7 @@ class AheadOfTimeTests {
 	}
 
 	@Test
-	void whenPropertiesChangeAfterAotProcessingShouldLogHowEachChangeIsHandled() throws Exception {
+	void startUpLogShouldReportPropertiesChangedAfterAotProcessing() throws Exception {
 		process();
 		compile();
 		assertThat(startUpLog("--macula.gossip.auto-startup=false", "--macula.gossip.cache.names[0]=prices",

@@ -67,7 +67,7 @@ class ConfigurationMetadataTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "LinkSettings,distribution", "FailureDetectionSettings,failure-detection" })
-	void coreSettingDescriptionsShouldEqualTheirJavadoc(String type, String group) throws IOException {
+	void propertyDescriptionsShouldMatchTheJavadocOfTheSettingsClasses(String type, String group) throws IOException {
 		String source = Files.readString(Project.SOURCES.get(0).resolve("io/macula/gossip/" + type + ".java"))
 			.replaceAll("\\s+\\* ", " ");
 		List<String> descriptions = this.metadata

@@ -100,7 +100,7 @@ class ConfigurationMistakesTests {
 	}
 
 	@Test
-	void whenSecretVariableIsDefinedAsAPropertyShouldNotWarn() {
+	void whenSecretPlaceholderResolvesToAnotherPropertyShouldNotWarn() {
 		assertThat(
 				warnings(properties("secret=${MACULA_GOSSIP_SECRET}").withPropertyValues("MACULA_GOSSIP_SECRET=hush")))
 			.isEmpty();
@@ -108,7 +108,7 @@ class ConfigurationMistakesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "hush,hush", "hush\n" })
-	void whenAcceptedSecretsVariableHasACommaOrLineBreakShouldSuggestIndexedVariable(String value) {
+	void commaOrLineBreakInTheAcceptedSecretsVariableShouldCauseAWarning(String value) {
 		assertThat(warnings(environment(this.contextRunner,
 				Map.of("MACULA_GOSSIP_SECRET", "new", "MACULA_GOSSIP_ACCEPTEDSECRETS", value))))
 			.singleElement()
@@ -118,7 +118,7 @@ class ConfigurationMistakesTests {
 	}
 
 	@Test
-	void whenAcceptedSecretComesFromAnIndexedVariableShouldNotSplitOrTrimIt() {
+	void secretFromANumberedEnvironmentVariableShouldNotBeSplitOrTrimmed() {
 		environment(this.contextRunner,
 				Map.of("MACULA_GOSSIP_SECRET", "new", "MACULA_GOSSIP_ACCEPTEDSECRETS_0", "a,b\n"))
 			.run((context) -> assertThat(context.getBean(GossipProperties.class).getAcceptedSecrets())
@@ -228,7 +228,7 @@ class ConfigurationMistakesTests {
 	}
 
 	@Test
-	void whenValuesHaveSurroundingWhitespaceShouldIgnoreIt() {
+	void whitespaceAroundValuesShouldBeIgnored() {
 		ApplicationContextRunner runner = properties("enabled=true ", "addr=230.1.1.252 ", "port=45893 ",
 				"interval=2s ", "node-name=a@127.0.0.1 ", "interfaces[0]=lo ", "peers[0]=127.0.0.1 ",
 				"protocol=libcluster ", "distribution.hidden=false ", "distribution.max-message-size=1MB ",
@@ -262,7 +262,7 @@ class ConfigurationMistakesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "secret=", "distribution.cookie=", "distribution.ssl.bundle=" })
-	void whenSecuritySettingIsEmptyShouldStillFail(String line) {
+	void emptySecuritySettingShouldFailAtStartUp(String line) {
 		properties(line).run((context) -> assertThat(context).hasFailed());
 	}
 

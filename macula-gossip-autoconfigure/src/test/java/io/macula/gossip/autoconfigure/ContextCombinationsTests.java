@@ -100,7 +100,7 @@ class ContextCombinationsTests {
 
 	@ParameterizedTest
 	@MethodSource("combinations")
-	void shouldStartNodeAndActuatorInEveryContextCombination(Combination combination) {
+	void nodeAndActuatorShouldStartInEveryKindOfApplicationContext(Combination combination) {
 		switch (combination.web()) {
 			case NONE -> check(new ApplicationContextRunner(), combination);
 			case SERVLET ->

@@ -19,7 +19,7 @@ import static org.mockito.Mockito.mockStatic;
 class DirectDeliveryTests {
 
 	@Test
-	void whenSpringInternalMethodsAreMissingShouldPublishThroughMulticaster() throws Exception {
+	void eventsShouldStillBeDeliveredWhenSpringInternalsAreUnavailable() throws Exception {
 		Class<?> delivery;
 		ClassLoader loader = new OverridingClassLoader(getClass().getClassLoader()) {
 

@@ -75,7 +75,7 @@ class GossipAutoConfigurationTests {
 	}
 
 	@Test
-	void whenTwoApplicationsRunShouldNotifySpringEventAndGossipListeners() {
+	void springListenersAndGossipListenersShouldBeNotifiedWhenANodeJoins() {
 		this.contextRunner.withUserConfiguration(ListenerConfiguration.class)
 			.run((first) -> this.contextRunner.withUserConfiguration(ListenerConfiguration.class)
 				.withPropertyValues("macula.gossip.node-name=second@127.0.0.1",

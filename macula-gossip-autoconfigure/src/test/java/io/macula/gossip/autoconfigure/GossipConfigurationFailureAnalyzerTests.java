@@ -42,7 +42,7 @@ class GossipConfigurationFailureAnalyzerTests {
 
 	@ParameterizedTest
 	@MethodSource("wrongValues")
-	void whenValueIsInvalidShouldReportPropertyOriginProblemAndAction(String property, String value, String problem,
+	void failureReportShouldNameTheInvalidPropertyAndSuggestAFix(String property, String value, String problem,
 			String remedy, CapturedOutput output) {
 		run("--macula.gossip." + property + "=" + value);
 		assertThat(output).contains("APPLICATION FAILED TO START")

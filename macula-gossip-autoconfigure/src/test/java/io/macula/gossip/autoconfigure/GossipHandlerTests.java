@@ -125,7 +125,7 @@ class GossipHandlerTests {
 	}
 
 	@Test
-	void whenSeveralMockedServicesHaveNoClusterNameShouldStartTheContext() {
+	void contextShouldStartWithTwoMockedClusterServices() {
 		new ApplicationContextRunner()
 			.withBean("one", GossipClusterService.class, () -> mock(GossipClusterService.class))
 			.withBean("other", GossipClusterService.class, () -> mock(GossipClusterService.class))

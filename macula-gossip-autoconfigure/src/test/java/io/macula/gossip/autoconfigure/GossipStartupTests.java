@@ -106,7 +106,7 @@ class GossipStartupTests {
 	}
 
 	@Test
-	void whenAutoStartupIsOffRestartingAPausedContextShouldNotStartTheService() {
+	void contextRestartShouldNotStartTheServiceWhenAutoStartupIsOff() {
 		this.contextRunner.withPropertyValues("macula.gossip.auto-startup=false").run((context) -> {
 			ConfigurableApplicationContext configurable = context.getSourceApplicationContext();
 			configurable.pause();
@@ -116,7 +116,7 @@ class GossipStartupTests {
 	}
 
 	@Test
-	void serviceShouldStopAfterGracefulShutdownAndBeforeWebServer() {
+	void serviceShouldStopAfterRequestsFinishButBeforeTheWebServerStops() {
 		this.contextRunner.run((context) -> assertThat(context.getBean(GossipClusterService.class).getPhase())
 			.isStrictlyBetween(WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE,
 					WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE));

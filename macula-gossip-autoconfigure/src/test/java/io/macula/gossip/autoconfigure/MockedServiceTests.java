@@ -39,7 +39,7 @@ class MockedServiceTests {
 		private ConfigurableApplicationContext context;
 
 		@Test
-		void shouldStartContextWithoutStartingMock() {
+		void contextShouldNotStartTheMockedService() {
 			assertThat(this.context.getBean(GossipClusterService.class)).isSameAs(this.service);
 			then(this.service).should(never()).start();
 		}
@@ -84,7 +84,7 @@ class MockedServiceTests {
 		private MeterRegistry registry;
 
 		@Test
-		void shouldStartContextAndReportNoCluster() {
+		void actuatorShouldReportNoClusterWhenTheServiceIsMocked() {
 			assertThat(this.endpoint.gossip().clusters()).isEmpty();
 			assertThat(this.gossipHealthContributor.health().getStatus()).isEqualTo(Status.UNKNOWN);
 			assertThat(this.registry.find("macula.gossip.nodes").meters()).isEmpty();

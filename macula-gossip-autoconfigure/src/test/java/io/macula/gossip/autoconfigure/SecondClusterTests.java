@@ -26,7 +26,7 @@ class SecondClusterTests {
 				"macula.gossip.distribution.epmd-port=" + Loopback.freePort(), "macula.gossip.ttl=0");
 
 	@Test
-	void twoApplicationsShouldLinkInBothClusters() {
+	void applicationsThatShareTwoClustersShouldConnectInBoth() {
 		this.contextRunner.run((first) -> this.contextRunner.run((second) -> {
 			for (String cluster : new String[] { "gossipClusterService", "audit" }) {
 				Awaitility.await("both applications are connected to each other through the service bean " + cluster)

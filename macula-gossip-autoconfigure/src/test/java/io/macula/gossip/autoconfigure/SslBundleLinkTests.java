@@ -163,7 +163,7 @@ class SslBundleLinkTests {
 	@ParameterizedTest
 	@CsvSource({ "dns:localhost,true", "dns:other.test,false" })
 	@ExtendWith(OutputCaptureExtension.class)
-	void whenErlangNodeIsConfiguredByHostNameShouldLinkOnlyIfItsCertificateHasThatName(String hosts, boolean links,
+	void shouldLinkWithAnErlangNodeOnlyIfItsCertificateMatchesItsHostName(String hosts, boolean links,
 			CapturedOutput output) throws Exception {
 		TestCertificates certificates = TestCertificates.create(this.directory);
 		certificates.issue("store", hosts);

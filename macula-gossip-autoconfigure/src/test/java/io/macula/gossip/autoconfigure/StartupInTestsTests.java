@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class StartupInTestsTests {
 
 	@Test
-	void whenInApplicationTestShouldCreateBeansAndStartNothing() {
+	void serviceShouldNotStartInASpringBootTestByDefault() {
 		assertThat(isRunningIn(PlainTest.class)).isFalse();
 	}
 
