@@ -25,7 +25,7 @@ class PhoenixListenerRegistrarTests {
 		.withPropertyValues("macula.gossip.phoenix.pubsub=MyApp.PubSub");
 
 	@Test
-	void whenTheListenerCanBeSubscribedShouldNotWarn(CapturedOutput output) {
+	void correctlyConfiguredListenerShouldCauseNoWarning(CapturedOutput output) {
 		this.contextRunner.withBean(Orders.class).run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).doesNotContain("receives nothing");
 	}
