@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ClusterEventAotProcessorTests {
 
 	@Test
-	void shouldRegisterReflectionHintsForEventTypesInListenersAndApplicationPackages() {
+	void shouldRegisterReflectionHintsForTheApplicationsEventTypes() {
 		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
 		beans.registerBeanDefinition("listener", new RootBeanDefinition(Listener.class));
 		assertThat(hints(beans).reflection().getTypeHint(Received.class)).isNotNull();
