@@ -75,7 +75,7 @@ class ErlangNodesTests {
 	}
 
 	@Test
-	void whenALinkedNodeIsConfiguredWithADifferentHostShouldKeepItsLink(CapturedOutput output) throws Exception {
+	void linkShouldStayUpWhenTheRemoteHostDiffersFromTheConfiguredHost(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext jvm = start("macula.gossip.erlang-nodes=shop@127.0.0.1");
 		List<Object> downs = new CopyOnWriteArrayList<>();
 		NodeName realName = NodeName.of("shop@127.0.0.2");
@@ -91,7 +91,7 @@ class ErlangNodesTests {
 	}
 
 	@Test
-	void whenHostIsDualStackShouldWarnOnlyIfNodeIsUnreachableOverIpv4AndIpv6(CapturedOutput output) throws Exception {
+	void shouldWarnOnlyIfNodeIsUnreachableOverBothIpv4AndIpv6(CapturedOutput output) throws Exception {
 		ApplicationContext jvm = this.cluster.start("a", DualStack.class,
 				"macula.gossip.erlang-nodes=shop@localhost,absent@localhost");
 		this.cluster.startElixir();

@@ -53,7 +53,7 @@ class PhoenixPubSubTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2 })
-	void whenPoolSizesMatchShouldExchangeBroadcasts(int pool, CapturedOutput output) throws Exception {
+	void javaAndElixirShouldExchangeBroadcastsWhenPubSubPoolSizesMatch(int pool, CapturedOutput output) throws Exception {
 		ApplicationContext jvm = join(pool, "macula.gossip.phoenix.pool-size=" + pool);
 		Listeners listeners = jvm.getBean(Listeners.class);
 		this.cluster
@@ -115,7 +115,7 @@ class PhoenixPubSubTests {
 	}
 
 	@Test
-	void whenATopicIsBusyOrAListenerIsStuckShouldStillDeliverToOtherListeners(CapturedOutput output) throws Exception {
+	void busyTopicOrStuckListenerShouldNotBlockOtherListeners(CapturedOutput output) throws Exception {
 		ApplicationContext jvm = join(1);
 		Listeners listeners = jvm.getBean(Listeners.class);
 		this.cluster.eval("Enum.each(1..50_000, &Phoenix.PubSub.broadcast(MyApp.PubSub, \"busy\", &1))");

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class QueueMemoryTests {
 
 	@Test
-	void whenManyListenersAreBlockedTheirQueuesShouldLeaveMemoryForOtherListeners() {
+	void blockedListenersShouldNotUseUpAllQueueMemory() {
 		long heap = 128 * 1024 * 1024;
 		QueueMemory memory = new QueueMemory(heap);
 		long[] queued = new long[20];
