@@ -32,14 +32,14 @@ class InboxTests implements Receiver {
 	}
 
 	@Test
-	void whenOnlyTheConfirmationWasLostShouldReportNoGap() throws Exception {
+	void lostConfirmationShouldNotBeReportedAsLostItems() throws Exception {
 		this.inbox.accept(SENDER, batch(7, 0, 2, 1, 2));
 		this.inbox.accept(SENDER, batch(7, 0, 3, 3));
 		assertThat(drain()).containsExactly("1", "2", "3");
 	}
 
 	@Test
-	void whenSenderOrReceiverHasRestartedShouldResumeAfterLastConfirmedItem() throws Exception {
+	void restartOfSenderOrReceiverShouldNotBeReportedAsLostItems() throws Exception {
 		this.inbox.accept(SENDER, batch(7, 500, 501, 501));
 		this.inbox.accept(SENDER, batch(8, 0, 1, 1));
 		assertThat(drain()).containsExactly("501", "1");

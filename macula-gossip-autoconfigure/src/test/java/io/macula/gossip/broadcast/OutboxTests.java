@@ -36,7 +36,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenOneSendThrowsAnErrorShouldFailItsItemAndSendTheNext() throws Exception {
+	void errorWhileSendingOneItemShouldNotAffectTheNextItem() throws Exception {
 		GossipMessenger messenger = this.channel.cluster.getMessenger();
 		given(this.channel.cluster.getMessenger()).willThrow(new Error("blocking call")).willReturn(messenger);
 		assertThat(isDelivered(this.channel.publish(1))).isFalse();
@@ -114,7 +114,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenNothingIsConfirmedShouldStopSendingAtTheWindowLimit() throws Exception {
+	void sendingShouldPauseWhenTooManyBatchesAreUnconfirmed() throws Exception {
 		IntStream.range(0, 40).forEach((i) -> this.channel.publish(LARGE));
 		this.channel.pass(SendWindow.CALL_INTERVAL_NANOS);
 		assertThat(this.channel.network).hasSize(15);
@@ -128,7 +128,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenOneBatchIsLostSenderAndReceiverShouldReportOnlyItsItemsAsLost() throws Exception {
+	void onlyTheItemsOfALostBatchShouldBeReportedAsLost() throws Exception {
 		List<CompletableFuture<Receipt>> receipts = List.of(this.channel.publish(LARGE), this.channel.publish(LARGE),
 				this.channel.publish(LARGE));
 		this.channel.deliverOne();
@@ -150,7 +150,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenReceiverRunsAnOlderReleaseShouldMakeOneCallAtATimeInTheOldFormat() throws Exception {
+	void outboxShouldUseTheOldFormatWhenTheReceiverRunsAnOlderRelease() throws Exception {
 		this.channel.handler = (message) -> {
 			assertThat(message.body(Term.class)).isInstanceOf(MapTerm.class);
 			return BatchFormat.response(1);
@@ -189,7 +189,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenTheReceiverRestartsShouldFailEarlierUnconfirmedItems() throws Exception {
+	void unconfirmedItemsShouldFailWhenTheReceiverRestarts() throws Exception {
 		this.channel.publish(LARGE);
 		CompletableFuture<Receipt> before = this.channel.publish(LARGE);
 		this.channel.deliverAll();
