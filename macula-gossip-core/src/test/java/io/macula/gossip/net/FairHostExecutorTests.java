@@ -115,7 +115,7 @@ class FairHostExecutorTests {
 	}
 
 	@Test
-	void shouldLimitIpv6NetworkToHalfOfPermitsAndEachHostToAQuarter() throws Exception {
+	void oneIpv6NetworkShouldUseAtMostHalfOfThePermits() throws Exception {
 		for (int i = 0; i < 3; i++) {
 			submit("noisy" + i, InetAddress.getByName("2001:db8::1"));
 		}
@@ -134,7 +134,7 @@ class FairHostExecutorTests {
 	}
 
 	@Test
-	void whenQueueIsFullShouldDropNewestTaskOfBusiestHostInBusiestNetwork() throws Exception {
+	void fullQueueShouldDropATaskFromTheBusiestNetwork() throws Exception {
 		for (int i = 1; i <= 6; i++) {
 			submit("a" + i, InetAddress.getByName("2001:db8::" + i));
 		}
