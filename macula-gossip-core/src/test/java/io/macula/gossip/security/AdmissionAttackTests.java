@@ -75,7 +75,7 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void whenAttackerRelaysANodesHandshakeBackToItShouldAbortTheHandshake() throws Exception {
+	void nodeShouldAbortWhenAnAttackerRelaysTheNodesOwnHandshakeBack() throws Exception {
 		startVictim((builder) -> builder.links((links) -> links.setConnectTo(ConnectTo.ANNOUNCED)));
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			announce("MACULA_GOSSIP:evil@127.0.0.1");
@@ -100,7 +100,7 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void whenConnectToSettingIsAnnouncedShouldBeVulnerableToAHandshakeRelayAttack() throws Exception {
+	void diallingAnyAnnouncedNodeShouldAllowAHandshakeRelayAttack() throws Exception {
 		startVictim((builder) -> builder.links((links) -> links.setConnectTo(ConnectTo.ANNOUNCED)));
 		node("other@127.0.0.1", (builder) -> builder).start();
 		await().until(() -> this.recorder.events.contains("NodeUpEvent other@127.0.0.1"));
@@ -133,7 +133,7 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void whenConnectToSettingIsAnnouncedShouldDialTheSenderOfAReplayedAnnouncement() throws Exception {
+	void whenConfiguredToDialAnyAnnouncedNodeShouldAlsoActOnAReplayedAnnouncement() throws Exception {
 		replay(ConnectTo.ANNOUNCED, true);
 	}
 
@@ -154,7 +154,7 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void whenPeerLinkedWithTheOldCookieShouldRedialWithThatCookieOnly() throws Exception {
+	void whenBrokenLinkUsedTheOldCookieShouldRedialOnlyWithThatCookie() throws Exception {
 		GossipClusterService victim = victimRotatingItsCookie();
 		victim.start();
 		await().until(() -> victim.getAnnouncementCount(AnnouncementResult.SENT) > 0);

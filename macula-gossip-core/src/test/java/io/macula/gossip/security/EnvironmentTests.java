@@ -56,7 +56,7 @@ class EnvironmentTests {
 	}
 
 	@Test
-	void whenTwoEnvironmentsShareAPeerThatHasNoEnvironmentShouldNotDiscoverEachOther(CapturedOutput output) {
+	void nodesInDifferentEnvironmentsShouldNotDiscoverEachOtherThroughASharedPeer(CapturedOutput output) {
 		GossipClusterService seed = start("seed", (builder) -> builder);
 		GossipClusterService first = seeded("a", "production");
 		GossipClusterService second = seeded("b", "production");

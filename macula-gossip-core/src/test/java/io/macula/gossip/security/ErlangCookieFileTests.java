@@ -63,7 +63,7 @@ class ErlangCookieFileTests {
 	}
 
 	@Test
-	void whenPeerRefusesTheOpenClusterCookieShouldNotRetryWithTheCookieFromTheFile() throws Exception {
+	void whenPeerRefusesTheDefaultCookieShouldNotRetryWithTheCookieFromTheFile() throws Exception {
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			assertDialsUseOnlyTheOpenClusterCookie(server);
 		}
