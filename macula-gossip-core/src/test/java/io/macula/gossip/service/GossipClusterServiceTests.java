@@ -102,7 +102,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void whenNodeIsRestartedOtherNodesShouldSeeItLeaveAndRejoin() {
+	void otherNodesShouldSeeARestartedNodeLeaveAndRejoin() {
 		this.a.start();
 		this.b.start();
 		await().until(() -> this.a.getConnected().contains(B));
@@ -184,7 +184,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void whenTwoNodesShareANameBothShouldReportTheConflictAndStayUp() {
+	void nodesWithTheSameNameShouldReportTheConflictAndStayUp() {
 		GossipClusterService twin = this.cluster.node("a@127.0.0.1");
 		TestCluster.Recorder witnessed = new TestCluster.Recorder();
 		this.cluster.node("witness@127.0.0.1", (builder) -> builder.listener(witnessed)).start();
