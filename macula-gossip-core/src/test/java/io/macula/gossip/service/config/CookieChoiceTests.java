@@ -29,7 +29,7 @@ class CookieChoiceTests {
 	}
 
 	@Test
-	void configuredCookieShouldTakePrecedenceOverEnvironmentAndSecret() {
+	void configuredCookieShouldTakePrecedenceOverEnvironmentVariableAndSecret() {
 		CookieChoice choice = choose("mine", List.of("old"), List.of("secret"), Map.of("MACULA_COOKIE", "env"));
 		assertThat(choice.cookies().proven()).containsExactly(Cookie.of("mine"), Cookie.of("old"));
 		assertThat(choice.cookies().acceptedOnly()).isEmpty();
@@ -47,7 +47,7 @@ class CookieChoiceTests {
 	}
 
 	@Test
-	void whenOnlySecretsAreSetShouldDeriveTheSameCookiesAsErlang() {
+	void cookieDerivedFromASecretShouldMatchTheErlangImplementation() {
 		CookieChoice choice = choose(null, List.of(), List.of("hush", "old"), Map.of());
 		assertThat(choice.cookies().proven()).containsExactly(
 				Cookie.of("A4B251331048B88B70A43957CD7CE5EF4BB8EB8AF3A7D1B0E163C46C07991436"),
@@ -64,7 +64,7 @@ class CookieChoiceTests {
 	}
 
 	@Test
-	void whenClusterIsOpenShouldDialOnlyWithTheDefaultCookieAndDeriveNoKey() {
+	void whenClusterIsOpenShouldDialOnlyWithTheDefaultCookie() {
 		CookieChoice choice = choose(null, List.of("old"), List.of(), Map.of());
 		assertThat(choice.cookies().proven()).containsExactly(Cookie.of("macula"));
 		assertThat(choice.cookies().acceptedOnly()).contains(Cookie.of("old"));
@@ -82,23 +82,23 @@ class CookieChoiceTests {
 	}
 
 	@Test
-	void keyShouldBeDerivedFromTheAvailableSecretsAndCookies() {
+	void signingKeysShouldBeDerivedFromTheConfiguredSecretsAndCookies() {
 		assertThat(choose("mine", List.of(), List.of(), Map.of()).keys()).hasSize(1);
 		assertThat(choose("macula", List.of(), List.of("secret"), Map.of()).keys()).hasSize(1);
 		assertThat(choose(null, List.of(), List.of("new", "old"), Map.of()).keys())
-			.as("two secrets without a configured cookie produce two keys, one per secret")
+			.as("without a cookie, each secret yields one signing key")
 			.hasSize(2);
 		assertThat(choose("mine", List.of("other"), List.of("new", "old"), Map.of()).keys()).hasSize(4);
 		assertThat(CookieChoice.choose("mine", List.of(), null, List.of("to-come"), (name) -> null, this.home).keys())
-			.as("two keys are derived: one from the cookie alone, and one from the cookie and the accepted secret")
+			.as("a cookie yields two signing keys: one with the accepted secret and one without it")
 			.hasSize(2);
 		assertThat(choose("mine", List.of("macula"), List.of(), Map.of()).keys())
-			.as("no key is derived from the public default cookie 'macula'")
+			.as("the default cookie 'macula' yields no signing key")
 			.hasSize(1);
 	}
 
 	@Test
-	void whenCookieIsInvalidErrorMessageShouldSayWhereTheCookieCameFrom() {
+	void errorForAnInvalidCookieShouldSayWhereTheCookieCameFrom() {
 		assertThatExceptionOfType(GossipConfigurationException.class)
 			.isThrownBy(() -> choose(null, List.of(), List.of(), Map.of("ERLANG_COOKIE", "x".repeat(300))))
 			.withMessageStartingWith("distribution.cookie: ")

@@ -22,7 +22,7 @@ class SettingChecksTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "MACULA, 1500, 1500", "LIBCLUSTER, 1500, 5000", "LIBCLUSTER, 8000, 8000" })
-	void defaultTimeoutsShouldBeBasedOnTheLongestAnnouncementIntervalOfTheProtocol(Protocol protocol, int interval,
+	void defaultTimeoutsShouldAllowForTheLongestGapBetweenAnnouncements(Protocol protocol, int interval,
 			int longest) {
 		FailureDetection limits = SettingChecks
 			.membership(ConnectionMode.HEARTBEAT, Duration.ofMillis(interval), new FailureDetectionSettings(), protocol,
