@@ -35,7 +35,7 @@ class DroppedMessageLogTests {
 	}
 
 	@Test
-	void whenMessagesAreDroppedInManyBurstsShouldLogOneCombinedCountForTheLaterBursts() {
+	void repeatedBurstsOfDroppedMessagesShouldBeSummarisedInOneLogLine() {
 		InOrder lines = inOrder(this.logger);
 		for (int i = 0; i < 10; i++) {
 			passSeconds(2);

@@ -103,7 +103,7 @@ class ExplanationTests {
 	}
 
 	@Test
-	void whenNodeIsUpOrSuspectedShouldReportHowLongItHasBeenUpOrSilent() {
+	void explanationShouldSaySinceWhenANodeHasBeenUpOrSilent() {
 		assertThat(explain(node(NodeState.CONNECTED, null))).singleElement()
 			.asString()
 			.contains("up since 2026-11-23T10:00:01Z", "2026-11-23T10:00:02Z from 127.0.0.2");

@@ -66,7 +66,7 @@ class RateLimitedLogTests {
 	}
 
 	@Test
-	void whenWarningsAreOfDifferentKindsShouldLogThemASecondApart() {
+	void warningsOfDifferentKindsShouldBeLoggedAtLeastOneSecondApart() {
 		this.log.warn(RateLimitedLog.Kind.FORGED, () -> "forged");
 		this.log.warn(RateLimitedLog.Kind.FULL, () -> "full");
 		this.now += Duration.ofSeconds(1).toNanos();

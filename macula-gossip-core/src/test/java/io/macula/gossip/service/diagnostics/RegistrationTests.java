@@ -19,13 +19,13 @@ class RegistrationTests {
 		assertThat(this.registration.takeUnreportedProblem(millis(9))).isNull();
 		assertThat(this.registration.problem(millis(9))).isNull();
 		assertThat(this.registration.registered())
-			.as("registering again reports no recovery, because the brief EPMD outage was never reported")
+			.as("no recovery is reported, because the brief EPMD outage was never reported")
 			.isFalse();
 		assertThat(this.registration.takeUnreportedProblem(millis(5000))).isNull();
 	}
 
 	@Test
-	void whenEpmdOutageExceedsTheGracePeriodShouldReportTheProblemAndTheRecoveryOnceEach() {
+	void longEpmdOutageShouldBeReportedOnlyOnce() {
 		this.registration.unregistered("the connection to EPMD ended", false, 0);
 		this.registration.unregistered("EPMD does not answer", false, millis(1000));
 		assertThat(this.registration.takeUnreportedProblem(millis(2000))).contains("not registered with EPMD",
@@ -38,17 +38,17 @@ class RegistrationTests {
 	}
 
 	@Test
-	void whenEpmdRefusesTheNameAndAnotherNodeAnnouncesThatNameShouldReportTheNameAsTaken() {
+	void nameRefusedByEpmdShouldCountAsTakenWhileAnotherNodeAnnouncesIt() {
 		this.registration.duplicateNameReceived(0);
 		assertThat(this.registration.isNameTaken(0))
-			.as("another node's announcement of the same name does not mark the name as taken unless EPMD also refuses the name")
+			.as("a conflicting announcement alone does not mark the node name as taken")
 			.isFalse();
 		this.registration.unregistered("the name is taken", true, millis(1000));
 		assertThat(this.registration.isNameTaken(millis(2799)))
-			.as("after EPMD refuses the name, it counts as taken until the wait for the other node's announcement times out")
+			.as("the node name counts as taken shortly after EPMD refuses it")
 			.isTrue();
 		assertThat(this.registration.isNameTaken(millis(2800)))
-			.as("the name no longer counts as taken if no other node announces it within 1.2 intervals of EPMD's refusal")
+			.as("the node name stops counting as taken if no other node announces it in time")
 			.isFalse();
 		this.registration.duplicateNameReceived(millis(3000));
 		this.registration.unregistered("EPMD does not answer", false, millis(3500));
@@ -67,7 +67,7 @@ class RegistrationTests {
 		optional.unregistered("the connection to EPMD ended", false, 0);
 		assertThat(optional.takeUnreportedLimitation(millis(1999))).isNull();
 		assertThat(optional.registered())
-			.as("registering again reports no recovery, because the brief outage of the optional EPMD was never reported")
+			.as("no recovery is reported, because the brief outage of the optional EPMD was never reported")
 			.isFalse();
 	}
 

@@ -41,7 +41,7 @@ class WallClockTests {
 	}, () -> this.nanos);
 
 	@Test
-	void whenWallClockDriftsSlightlyShouldStillConvertAMonotonicTimeToTheSameInstant() {
+	void smallWallClockDriftShouldNotChangeTheTimestampOfAPastEvent() {
 		advance(Duration.ofSeconds(5), Duration.ofSeconds(5));
 		long event = this.nanos;
 		advance(Duration.ofSeconds(60), Duration.ofSeconds(60).plusMillis(400));
