@@ -121,7 +121,7 @@ class EventDispatcherTests {
 	}
 
 	@Test
-	void whenLoggingAListenerFailureThrowsShouldKeepDeliveringEvents() {
+	void whenLoggerThrowsShouldKeepDeliveringEvents() {
 		willThrow(new IllegalStateException("disk full")).given(this.logger).error(any(), any());
 		EventDispatcher dispatcher = dispatcher(10, List.of((event) -> {
 			throw new IllegalStateException("listener");

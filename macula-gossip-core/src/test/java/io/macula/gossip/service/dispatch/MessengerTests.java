@@ -130,7 +130,7 @@ class MessengerTests {
 	}
 
 	@Test
-	void whenMessagesArriveOnOldAndNewLinksHandlerShouldProcessOneMessageAtATime() throws Exception {
+	void handlerShouldProcessOneMessageAtATimeEvenWhenTheLinkLayerIsReplaced() throws Exception {
 		this.messenger.register("thing", this::handleOnceReleased);
 		MessageHandler former = registered(this.links);
 		LinkLayer next = mock();

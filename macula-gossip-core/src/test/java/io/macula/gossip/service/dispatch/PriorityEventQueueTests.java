@@ -17,7 +17,7 @@ class PriorityEventQueueTests {
 	private final PriorityEventQueue queue = new PriorityEventQueue(100, 10);
 
 	@Test
-	void whenBacklogIsLargeShouldDropAllEventsOfANodeThatGoesDownBeforeItsUpEventIsDelivered() {
+	void whenBacklogIsLargeShouldDropTheEventsOfShortLivedNodes() {
 		up("known@h");
 		assertThat(next()).isEqualTo("UP known@h");
 		for (int i = 0; i < 10; i++) {
