@@ -60,7 +60,7 @@ class ChallengeResponderTests {
 		}
 		assertThat(receive(recorded, "10.0.0.2")).isEqualTo(AnnouncementResult.LIMITED);
 		assertThat(receive(newChallenge(), "10.0.0.2"))
-			.as("a new challenge is answered although the same host has exceeded the rate limit for replayed challenges")
+			.as("a new challenge is answered although its sender has replayed too many old ones")
 			.isEqualTo(AnnouncementResult.PROOF);
 	}
 
@@ -105,7 +105,7 @@ class ChallengeResponderTests {
 	 * those nodes accept unsigned announcements.
 	 */
 	@Test
-	void whenClusterIsOpenShouldAnswerOnlyChallengesWithoutAKey() {
+	void whenClusterIsOpenShouldIgnoreChallengesSignedWithAKey() {
 		ChallengeFormat open = new ChallengeFormat(new CookieChoice(null, "", true, List.of()).secrets());
 		ChallengeResponder responder = new ChallengeResponder(open, SELF, () -> 4711, this.node, mock(), null, mock(),
 				() -> 0);
@@ -131,12 +131,12 @@ class ChallengeResponderTests {
 		}
 		assertThat(receive(responder, last, "10.0.0.2")).isEqualTo(AnnouncementResult.LIMITED);
 		assertThat(receive(responder, first, "10.0.0.2"))
-			.as("a challenge that was evicted from the cache of answered challenges is not rate-limited as a replay")
+			.as("the oldest challenge is answered again, because it is no longer in the cache")
 			.isEqualTo(AnnouncementResult.PROOF);
 	}
 
 	@Test
-	void challengeWithAnUnknownKeyShouldCountAsForgedUnlessAlreadyAnsweredOrMeantForAnotherNode() {
+	void newChallengeToThisNodeShouldCountAsForgedIfItsKeyIsUnknown() {
 		ChallengeFormat rotating = new ChallengeFormat(
 				List.of(ChallengeFormat.key("", "cookie"), ChallengeFormat.key("", "next")));
 		byte[] nonce = ChallengeFormat.newNonce();

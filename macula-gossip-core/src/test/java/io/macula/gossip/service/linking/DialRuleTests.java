@@ -184,7 +184,7 @@ class DialRuleTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "10.0.0.2, true", "10.0.0.3, false" })
-	void nodeShouldBeDialledWithPriorityOnlyIfItAnnouncesFromTheAddressOfItsPreviousLink(String host, boolean priority)
+	void redialShouldHavePriorityOnlyIfTheNodeHasKeptItsAddress(String host, boolean priority)
 			throws Exception {
 		this.rule.linked(link(host, true));
 		this.challenges.responseReceived(challengeAndCreateResponse(), ANNOUNCING.getAddress());
@@ -193,7 +193,7 @@ class DialRuleTests {
 	}
 
 	@Test
-	void whenPreviouslyLinkedNodeDoesNotSupportChallengesShouldRedialItsLastAddressWithPriority() throws Exception {
+	void nodeThatDoesNotSupportChallengesShouldBeRedialledAtItsLastAddress() throws Exception {
 		this.rule.linked(link("10.0.0.3", false));
 		connect();
 		assertThat(this.dialled.take())

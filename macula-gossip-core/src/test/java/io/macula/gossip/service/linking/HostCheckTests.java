@@ -70,7 +70,7 @@ class HostCheckTests {
 	}
 
 	@Test
-	void whenOneHostAnnouncesManyNamesWithIpAddressesShouldNotDelayLookUpsForOtherHosts() throws Exception {
+	void floodOfIpLiteralsFromOneHostShouldNotDelayLookUpsForOtherHosts() throws Exception {
 		for (int i = 0; i < MANY; i++) {
 			check("10.1.1.1", "10.0.0.66", false);
 		}

@@ -32,7 +32,7 @@ class InitialMetadataTests {
 	private boolean ready;
 
 	@Test
-	void whenNodeBecomesReadyWhileSendingInitialMetadataShouldSendTheUpdate() {
+	void whenReadinessChangesWhileInitialMetadataIsSentShouldSendAnUpdate() {
 		this.exchange.readMetadata();
 		this.exchange.sendInitial(NODE);
 		this.background.forEach(Runnable::run);

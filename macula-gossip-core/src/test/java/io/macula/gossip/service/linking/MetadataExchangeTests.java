@@ -44,7 +44,7 @@ class MetadataExchangeTests {
 	}
 
 	@Test
-	void newlyLinkedNodeShouldGetCachedMetadataImmediatelyAndAnUpdateIfTheCacheWasStale() {
+	void newlyLinkedNodeShouldGetCachedMetadataFirstAndAnyChangesLater() {
 		this.exchange.prepare();
 		run();
 		this.exchange.sendInitial(A);

@@ -42,7 +42,7 @@ class PeerExchangeSimulationTests {
 	}
 
 	@Test
-	void whenOutageBetweenTwoNodesWithACommonNeighbourEndsShouldLinkThemAgain() {
+	void nodesWithACommonNeighbourShouldLinkAgainAfterAnOutage() {
 		forSeeds((cluster, random) -> {
 			injectFaults(cluster, random);
 			while (!cluster.cuts().isEmpty()) {
@@ -50,7 +50,7 @@ class PeerExchangeSimulationTests {
 				boolean shared = pair.get(0).neighbours().stream().anyMatch(pair.get(1)::isLinkedWith);
 				cluster.run(SETTLE_INTERVALS);
 				assertThat(!shared || pair.get(0).isLinkedWith(pair.get(1)))
-					.as("nodes %s link again after the outage between them ends, if both are linked to a common third node",
+					.as("nodes %s link again after the outage if they have a common neighbour",
 							pair)
 					.isTrue();
 			}
@@ -58,7 +58,7 @@ class PeerExchangeSimulationTests {
 	}
 
 	@Test
-	void whenNodeStopsRemainingNodesShouldForgetItAndStopExchangingPeerLists() {
+	void remainingNodesShouldForgetAStoppedNode() {
 		forSeeds((cluster, random) -> {
 			injectFaults(cluster, random);
 			Node gone = cluster.any();

@@ -149,7 +149,7 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void whenNewNodeDoesNotFindTheMembersShouldNotifyAllNodesOnce() throws Exception {
+	void allNodesShouldBeNotifiedOnceIfANewNodeDoesNotFindThemByItself() throws Exception {
 		agreeOn(9);
 		receive(9, new PeerSummary(7, 1).appendTo(EMPTY));
 		this.exchange.review(members(10), 0);

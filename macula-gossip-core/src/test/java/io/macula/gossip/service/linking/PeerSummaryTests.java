@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PeerSummaryTests {
 
 	@Test
-	void whenSummaryIsAppendedToAPeerListBothShouldBeReadable() {
+	void peerListWithAnAppendedSummaryShouldSurviveARoundTrip() {
 		PeerList list = new PeerList(null, 31000, List.of());
 		PeerSummary summary = new PeerSummary(Long.MIN_VALUE, 7);
 		assertThat(PeerSummary.read(summary.appendTo(list))).isEqualTo(summary);
