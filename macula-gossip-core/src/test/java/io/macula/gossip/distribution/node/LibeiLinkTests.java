@@ -94,7 +94,7 @@ class LibeiLinkTests {
 	}
 
 	@Test
-	void whenProbeReturnsNoprocShouldTreatNodeAsAlive() throws Exception {
+	void nodeThatAnswersAProbeWithAnErrorShouldBeReportedAlive() throws Exception {
 		try (RawLink other = RawLink.open(this.java.node().port(), "other@127.0.0.1", 77, this.java.name())) {
 			assertThat(this.java.next()).startsWith("up other@127.0.0.1");
 			this.java.node().probe(NodeName.of("other@127.0.0.1"));

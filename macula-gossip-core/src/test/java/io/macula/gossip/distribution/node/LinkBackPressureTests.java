@@ -68,7 +68,7 @@ class LinkBackPressureTests {
 	}
 
 	@Test
-	void whenPeerReadsNothingForTickTimeShouldCloseLinkEvenIfItSends() throws Exception {
+	void linkShouldCloseWhenPeerKeepsSendingButNeverReads() throws Exception {
 		try (TestNode a = start((options) -> options.links((links) -> links.setTickTime(Duration.ofMillis(400))));
 				RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -158,7 +158,7 @@ class LinkBackPressureTests {
 	}
 
 	@Test
-	void whenDataQueueIsFullShouldStillSendResponseBeforeExitSignal() throws Exception {
+	void exitSignalShouldNotOvertakeAQueuedResponse() throws Exception {
 		try (TestNode a = start((options) -> {
 		}); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -189,7 +189,7 @@ class LinkBackPressureTests {
 	}
 
 	@Test
-	void whenPeerSendsAnythingShouldCountItAsProbeResponse() throws Exception {
+	void probeShouldSucceedWhenPeerSendsAnyData() throws Exception {
 		try (TestNode a = start((options) -> {
 		}); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -201,7 +201,7 @@ class LinkBackPressureTests {
 	}
 
 	@Test
-	void whenPeerReadsQueuedDataShouldCountItAsProbeResponse() throws Exception {
+	void probeShouldSucceedWhenPeerReadsQueuedData() throws Exception {
 		try (TestNode a = start((options) -> {
 		}); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");

@@ -68,7 +68,7 @@ class LinkCapTests {
 	}
 
 	@Test
-	void whenCookieIsPublicShouldLimitLinksPerHost() throws Exception {
+	void whenClusterIsOpenShouldLimitLinksPerHost() throws Exception {
 		List<RawLink> links = new ArrayList<>();
 		try (TestNode a = start(66, 10, true)) {
 			for (int i = 0; i < 64; i++) {
@@ -90,7 +90,7 @@ class LinkCapTests {
 	 * while a secret is being introduced to a cluster that had none.
 	 */
 	@Test
-	void whenPeerUsesPublicCookieShouldRequireItsNameToMatchItsAddress() throws Exception {
+	void nodeWithoutASecretCookieShouldBeRefusedIfItsHostDoesNotMatchItsSourceAddress() throws Exception {
 		Cookies both = new Cookies(List.of(TestNode.COOKIE), List.of(Cookie.WELL_KNOWN));
 		try (TestNode a = TestNode.start(this.epmdPort, "a@127.0.0.1", (options) -> options.cookies(both));
 				TestNode guest = startPeer("guest@127.0.0.1", Cookie.WELL_KNOWN);
@@ -125,7 +125,7 @@ class LinkCapTests {
 	}
 
 	@Test
-	void whenExitSignalComesFromNodeThatWasNotCalledShouldKeepCallPending() throws Exception {
+	void pendingCallShouldIgnoreAnExitSignalFromAnUnrelatedNode() throws Exception {
 		try (TestNode a = start(10, 10); RawLink b = open(a, "b"); RawLink c = open(a, "c")) {
 			assertThat(List.of(a.next(), a.next())).as("both links are reported up, in any order")
 				.containsExactlyInAnyOrder("up b@127.0.0.1 hidden", "up c@127.0.0.1 hidden");

@@ -120,7 +120,7 @@ class LinkMemoryTests {
 			link.awaitRead();
 			assertThat(incoming.held()).isBetween(1L, BUDGET);
 			assertThat(a.node().droppedMessages())
-				.as("some messages are dropped, but only after half of the memory budget is used")
+				.as("number of messages (out of 30) dropped because the memory budget was exhausted")
 				.isBetween(1L, 20L);
 			this.handlers.take().run();
 			assertThat(incoming.held()).isZero();
@@ -128,7 +128,7 @@ class LinkMemoryTests {
 	}
 
 	@Test
-	void whenMessagesAreCompressedShouldCountTheirUncompressedSize() throws Exception {
+	void memoryBudgetShouldCountCompressedMessagesAtTheirUncompressedSize() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS).handlers(this.handlers::add));
 				RawLink link = RawLink.open(a.node().port(), "x@127.0.0.1", 77, a.name())) {
 			a.node().register("here", (message) -> null);
@@ -146,7 +146,7 @@ class LinkMemoryTests {
 			link.awaitRead();
 			assertThat(incoming.held()).isBetween(FRAME / 2L, BUDGET);
 			assertThat(a.node().droppedMessages())
-				.as("some messages are dropped, but only after half of the memory budget is used")
+				.as("number of messages (out of 30) dropped because the memory budget was exhausted")
 				.isBetween(1L, 20L);
 			this.handlers.take().run();
 			assertThat(incoming.held()).isZero();
@@ -154,7 +154,7 @@ class LinkMemoryTests {
 	}
 
 	@Test
-	void whenSlowFrameKeepsMemoryFromOtherLinksLongerThanTickTimeShouldDropTheFrame() throws Exception {
+	void slowlyArrivingFrameShouldBeDroppedWhenOtherLinksNeedItsMemory() throws Exception {
 		DistributionLimits two = new DistributionLimits(FRAME, 100, FRAME, 2L * FRAME, BUDGET, 100, 4, 64, 1000, 10);
 		byte[] frame = Frames.sendToName(SENDER, "nobody", BinaryTerm.of(new byte[FRAME / 8 * 7]));
 		try (TestNode a = start(
@@ -185,7 +185,7 @@ class LinkMemoryTests {
 	}
 
 	@Test
-	void whenSlowFragmentedMessageKeepsMemoryFromOtherLinksShouldDropTheMessage() throws Exception {
+	void slowlyArrivingFragmentsShouldBeDroppedWhenOtherLinksNeedTheirMemory() throws Exception {
 		DistributionLimits few = new DistributionLimits(FRAME, 100, FRAME, FRAME / 2 * 3, BUDGET, 100, 4, 64, 1000, 10);
 		byte[] fragment = new byte[FRAME / 4];
 		byte[] frame = Frames.sendToName(SENDER, "nobody", BinaryTerm.of(new byte[FRAME / 8 * 7]));

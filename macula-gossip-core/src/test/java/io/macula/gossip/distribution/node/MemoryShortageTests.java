@@ -44,7 +44,7 @@ class MemoryShortageTests {
 	}
 
 	@Test
-	void whenDialEndsWithoutReportingOutcomeShouldAllowNextDial() {
+	void connectionAttemptThatNeverReportsAResultShouldNotBlockTheNextAttempt() {
 		Dial ended = new Dial(PEER, null);
 		this.table.offer(ended);
 		ended.end();
@@ -61,7 +61,7 @@ class MemoryShortageTests {
 	}
 
 	@Test
-	void whenOutOfMemoryShouldRetryReportingLinkDown() throws Exception {
+	void linkDownNotificationShouldBeRetriedAfterAnOutOfMemoryError() throws Exception {
 		AtomicInteger attempts = new AtomicInteger();
 		Link link = SilentLink.create(PEER, () -> {
 		}, (ended, reason) -> {

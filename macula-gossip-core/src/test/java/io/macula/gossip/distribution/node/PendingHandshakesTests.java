@@ -65,7 +65,7 @@ class PendingHandshakesTests {
 		this.permits.tryAcquire(from("10.0.0.1"));
 		this.permits.tryAcquire(from("10.0.0.2"));
 		assertThat(this.permits.tryAcquire(from("10.0.0.1")))
-			.as("a further connection from an address at its quota is refused while that address's connections are under 100 ms old")
+			.as("an address that has just filled its quota cannot open another connection")
 			.isFalse();
 		assertThat(this.permits.tryAcquire(from("10.0.0.4"))).isTrue();
 		assertThat(oldest.isClosed()).isTrue();
@@ -133,7 +133,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void whenBusiestIpv6AddressHasOnlyNewConnectionsShouldEvictOldestConnectionInItsNetwork() {
+	void whenIpv6NetworkIsAtQuotaShouldEvictAnOldConnectionRatherThanANewOne() {
 		PendingHandshakes eight = new PendingHandshakes(8, this.now::get);
 		FakeSocket silent = from("2001:db8::2");
 		eight.tryAcquire(silent);
@@ -148,7 +148,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void whenBusiestAddressHasOnlyNewConnectionsShouldFirstEvictOlderConnectionsOfOtherAddresses() {
+	void whenAllPermitsAreTakenShouldEvictOldConnectionsBeforeNewOnes() {
 		this.permits.tryAcquire(from("10.0.0.2"));
 		this.permits.tryAcquire(from("10.0.0.3"));
 		advanceMillis(100);
@@ -157,7 +157,7 @@ class PendingHandshakesTests {
 		assertThat(this.permits.tryAcquire(from("10.0.0.4"))).isTrue();
 		assertThat(this.permits.tryAcquire(from("10.0.0.5"))).isTrue();
 		assertThat(this.permits.tryAcquire(from("10.0.0.6")))
-			.as("a connection from a new address evicts one of two connections from the same address, even if both are under 100 ms old")
+			.as("a new address is admitted at the expense of an address that holds two permits")
 			.isTrue();
 		assertThat(this.permits.tryAcquire(from("10.0.0.7"))).isFalse();
 	}

@@ -72,7 +72,7 @@ class TlsLinkTests {
 	}
 
 	@Test
-	void whenOnlyOneNodeUsesTlsShouldFailToLinkWithReason() throws Exception {
+	void whenOnlyOneNodeUsesTlsShouldReportAConnectionFailure() throws Exception {
 		try (TestNode a = tls(JAVA);
 				TestNode b = TestNode.start(this.epmdPort, BEAM,
 						(options) -> options.links((links) -> links.setConnectTimeout(Duration.ofSeconds(2))))) {
@@ -158,7 +158,7 @@ class TlsLinkTests {
 
 	@RequiresBeam
 	@Test
-	void whenErlangsCertificateIsForAnotherHostShouldNotLinkInEitherDirection() throws Exception {
+	void erlangNodeWithACertificateForAnotherHostShouldBeRejected() throws Exception {
 		try (TestNode java = tls("java@localhost", "node", true);
 				BeamNode beam = BeamNode.start(this.epmdPort, "-sname", "b@localhost", "-start_epmd", "false",
 						"-proto_dist", "inet_tls", "-ssl_dist_optfile",

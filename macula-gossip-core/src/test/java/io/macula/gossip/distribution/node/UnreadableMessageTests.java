@@ -119,7 +119,7 @@ class UnreadableMessageTests {
 	}
 
 	@Test
-	void whenExitReasonIsTooLargeShouldStillFailCall() throws Exception {
+	void callShouldFailWhenRemoteProcessExitsWithAnOversizedReason() throws Exception {
 		CompletableFuture<Term> answer = this.java.node()
 			.call(NodeName.of(NODE.name()), "server", Term.of(7), Duration.ofSeconds(30));
 		ControlMessage monitor = this.link.read();

@@ -111,7 +111,7 @@ class VisibleNodeTests {
 	}
 
 	@Test
-	void whenErlangCallsAllNodesShouldReturnErrorForJavaNodeWithoutBlocking() throws Exception {
+	void erlangMulticallShouldReturnAnErrorForTheJavaNodeInsteadOfHanging() throws Exception {
 		assertThat(evalWithTimeout(this.b, "lists:sort(element(1, rpc:multicall(nodes(), erlang, node, [])))"))
 			.isEqualTo("['c@127.0.0.1',{badrpc,notsup}]");
 		assertThat(evalWithTimeout(this.b, "lists:sort(erpc:multicall(nodes(), erlang, node, []))"))
