@@ -28,7 +28,7 @@ class CallbackExecutorTests {
 	}), "answers", 2);
 
 	@Test
-	void whenAllThreadsAreBusyShouldRunFallbackOnReserveThread() throws Exception {
+	void whenAllThreadsAreBusyShouldRunRejectionHandlerInTheBackground() throws Exception {
 		this.threads.start();
 		CountDownLatch release = new CountDownLatch(1);
 		CountDownLatch held = new CountDownLatch(2);
@@ -46,7 +46,7 @@ class CallbackExecutorTests {
 	}
 
 	@Test
-	void whenNoThreadCanStartShouldRunFallbackOnReserveThread() throws Exception {
+	void whenThreadCreationFailsShouldRunRejectionHandlerInTheBackground() throws Exception {
 		this.threads.start();
 		this.exhausted.set(true);
 		assertThat(fallbackThread()).isNotSameAs(Thread.currentThread());
@@ -54,7 +54,7 @@ class CallbackExecutorTests {
 	}
 
 	@Test
-	void whenClosedShouldRunFallbackOnCallingThread() throws Exception {
+	void closedExecutorShouldRunRejectionHandlerOnCallingThread() throws Exception {
 		this.threads.close();
 		assertThat(fallbackThread()).isSameAs(Thread.currentThread());
 	}

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class HandlerFailuresTests {
 
 	@Test
-	void shouldTruncateLongMessagesStackTracesAndCauseChains() {
+	void descriptionOfAHugeExceptionShouldBeTruncated() {
 		Throwable failure = new StackOverflowError();
 		for (int i = 0; i < 50; i++) {
 			failure = new IllegalStateException("long ".repeat(200_000), failure);
@@ -31,7 +31,7 @@ class HandlerFailuresTests {
 	}
 
 	@Test
-	void whenCauseChainIsCircularDescribeShouldNotLoopForever() {
+	void circularCauseChainShouldNotLeadToAnInfiniteLoop() {
 		Exception one = new IllegalStateException("one");
 		Exception two = new IllegalStateException("two", one);
 		one.initCause(two);

@@ -75,7 +75,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void whenMailboxOverflowsAgainWhileNearlyFullShouldReportAllDropsAsOneBurst() {
+	void twoOverflowsInQuickSuccessionShouldBeReportedAsOne() {
 		List<Mailbox> mailboxes = new ArrayList<>();
 		mailboxes.add(mailbox(this.tasks::add, () -> {
 			if (this.delivered == 1) {
@@ -119,7 +119,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void whenBatchRunsOutOfMemoryShouldRetryIt() {
+	void messageDeliveryShouldBeRetriedAfterAnOutOfMemoryError() {
 		AtomicInteger attempts = new AtomicInteger();
 		Mailbox mailbox = new Mailbox("slow", 1, new MessageHandler() {
 
