@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class AtomTermTests {
 
 	@Test
-	void whenNamesAreEqualAtomsShouldBeEqual() {
+	void atomsWithTheSameNameShouldBeEqual() {
 		assertThat(AtomTerm.of("ok")).isEqualTo(new AtomTerm("ok")).hasSameHashCodeAs(new AtomTerm("ok"));
 		assertThat(AtomTerm.of("ok")).isNotEqualTo(AtomTerm.of("error"));
 	}

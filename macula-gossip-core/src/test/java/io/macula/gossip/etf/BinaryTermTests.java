@@ -31,7 +31,7 @@ class BinaryTermTests {
 	}
 
 	@Test
-	void zeroCopyDecoderShouldShareTheInputArrayOnlyWithABinaryThatFillsMostOfIt() throws Exception {
+	void zeroCopyDecoderShouldCopySmallBinariesButNotLargeOnes() throws Exception {
 		byte[] encoded = TermEncoder.encode(TupleTerm.of(BinaryTerm.ofUtf8("a"), BinaryTerm.ofUtf8("grüße, länger")));
 		TupleTerm tuple = (TupleTerm) new TermDecoder(TermLimits.DEFAULTS, true).decode(encoded);
 		assertThat(tuple.get(1)).isEqualTo(BinaryTerm.ofUtf8("grüße, länger"))
@@ -55,7 +55,7 @@ class BinaryTermTests {
 	}
 
 	@Test
-	void whenBytesAreNotUtf8ConversionToTextShouldReturnNull() {
+	void conversionToTextShouldReturnNullForInvalidUtf8() {
 		assertThat(BinaryTerm.of((byte) 0xFF).utf8()).isNull();
 		assertThat(BinaryTerm.of((byte) 0xC0, (byte) 0x80).utf8()).as("an overlong encoding is not valid UTF-8")
 			.isNull();

@@ -39,7 +39,7 @@ class IdentifierTermTests {
 	}
 
 	@Test
-	void whenSourceIdListIsModifiedReferenceShouldNotChange() {
+	void modifyingTheSourceListOfIdsShouldNotChangeTheReference() {
 		List<Long> ids = new ArrayList<>(List.of(1L));
 		ReferenceTerm term = new ReferenceTerm(NODE, 0, ids);
 		ids.clear();

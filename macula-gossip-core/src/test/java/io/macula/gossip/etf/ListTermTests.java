@@ -34,7 +34,7 @@ class ListTermTests {
 	}
 
 	@Test
-	void whenTailIsNotAListShouldBeImproperList() {
+	void listShouldBeImproperWhenItsTailIsNotAList() {
 		ListTerm term = ListTerm.withTail(List.of(ONE), TWO);
 		assertThat(term.isProper()).isFalse();
 		assertThat(term.tail()).isEqualTo(TWO);

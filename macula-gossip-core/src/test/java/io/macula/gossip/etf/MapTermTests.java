@@ -64,7 +64,7 @@ class MapTermTests {
 	}
 
 	@Test
-	void whenMapHasOver1000KeysOfMixedTypesShouldNotConvertItToAJavaMap() {
+	void largeMapWithMixedKeyTypesShouldNotBeConvertedToAJavaMap() {
 		Map<Term, Term> keys = new LinkedHashMap<>();
 		for (int i = 0; i < Keys.MOST_UNSORTED; i++) {
 			keys.put(Term.of((i % 2 == 0) ? (Object) i : String.valueOf(i)), ONE);

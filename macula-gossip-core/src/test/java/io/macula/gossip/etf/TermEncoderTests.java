@@ -57,7 +57,7 @@ class TermEncoderTests {
 	}
 
 	@Test
-	void whenLengthExceeds255ShouldUseLargeEncoding() {
+	void termLongerThan255ShouldBeEncodedWithAWiderLengthField() {
 		byte[] atom = TermEncoder.encode(AtomTerm.of("é".repeat(128)));
 		assertThat(HEX.formatHex(atom, 0, 4)).isEqualTo("83 76 01 00");
 		byte[] tuple = TermEncoder.encode(new TupleTerm(Collections.nCopies(256, ListTerm.EMPTY)));

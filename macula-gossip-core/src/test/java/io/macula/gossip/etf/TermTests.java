@@ -57,7 +57,7 @@ class TermTests {
 	}
 
 	@Test
-	void whenTermHasNoJavaEquivalentShouldConvertToClosestType() {
+	void atomsAndTuplesShouldConvertToTheClosestJavaType() {
 		assertThat(AtomTerm.of("ok").toJava()).isEqualTo("ok");
 		assertThat(AtomTerm.of("nil").toJava()).isNull();
 		assertThat(TupleTerm.of(AtomTerm.of("ok"), AtomTerm.UNDEFINED).toJava()).isEqualTo(Arrays.asList("ok", null));
@@ -80,7 +80,7 @@ class TermTests {
 	}
 
 	@Test
-	void whenValueIsUnsupportedShouldListSupportedTypes() {
+	void errorForAnUnsupportedValueShouldListTheSupportedTypes() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Term.of(List.of('c')))
 			.withMessageContainingAll("java.lang.Character", "supported types");
 	}
