@@ -78,7 +78,7 @@ class BusyLoopTests {
 	}
 
 	@Test
-	void whenSchedulerIsLateShouldSendTheOverdueAnnouncementOnceFromTheReceiverThread() {
+	void receiverThreadShouldSendTheAnnouncementWhenTheSchedulerIsLate() {
 		start();
 		pollReceiverAt(1650);
 		pollReceiverAt(1651);
@@ -96,7 +96,7 @@ class BusyLoopTests {
 	}
 
 	@Test
-	void whenStoppingShouldNotAnnounceBetweenNodeDownCallbacks() {
+	void closingTheLoopShouldNotSendAnOverdueAnnouncement() {
 		start();
 		receiveAnnouncements(2);
 		this.millis = 5000;

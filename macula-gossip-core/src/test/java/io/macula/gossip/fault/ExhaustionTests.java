@@ -79,7 +79,7 @@ class ExhaustionTests {
 			cluster.assertNothingSeen(others, cluster.names(others));
 		}
 		assertThat(descriptors.log().size() - logged)
-			.as("lines logged during three seconds without file descriptors: %s", descriptors)
+			.as("number of lines logged by the node that ran out of file descriptors: %s", descriptors)
 			.isLessThanOrEqualTo(6);
 		assertHealthy();
 	}

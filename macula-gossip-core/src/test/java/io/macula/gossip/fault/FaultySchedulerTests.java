@@ -97,7 +97,7 @@ class FaultySchedulerTests {
 	}
 
 	@Test
-	void whenTheSchedulerLosesATaskOfANodeWithoutPeersShouldStillRescheduleTheTask() {
+	void nodeThatIsAloneShouldRescheduleATaskThatTheSchedulerLost() {
 		this.fault = (task, time) -> (this.scheduled.incrementAndGet() == 1) ? scheduleNormally(() -> {
 		}, time) : scheduleNormally(task, time);
 		GossipClusterService node = node();

@@ -40,7 +40,7 @@ class PauseTests {
 	}
 
 	@Test
-	void processShouldBeReportedDownDuringATenSecondPauseButNotAThreeSecondPause() {
+	void nodeShouldStayUpDuringAShortPauseAndGoDownDuringALongOne() {
 		this.lans.add(new Lan(0));
 		this.lans.add(new Lan(MESSAGES_PER_BATCH));
 		this.lans.forEach(Lan::awaitFullMesh);

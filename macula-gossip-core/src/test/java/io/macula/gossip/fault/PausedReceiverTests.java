@@ -70,7 +70,7 @@ class PausedReceiverTests {
 	}
 
 	@Test
-	void whenMessagesToAPausedNodeFitItsMailboxShouldDeliverEveryMessage() {
+	void pausedNodeShouldLoseNoMessagesWhileItsMailboxHasRoom() {
 		int sent = send(MAILBOX / 4);
 		long begun = pauseReceiver();
 		sent += send(MAILBOX / 4);
@@ -87,7 +87,7 @@ class PausedReceiverTests {
 	 * The receiver drops the messages that do not fit in its mailbox, and counts them.
 	 */
 	@Test
-	void whenBuffersOverflowEachSentMessageShouldBeDeliveredOrCountedAsDropped() throws Exception {
+	void everySentMessageShouldBeDeliveredOrCountedAsDroppedWhenBuffersOverflow() throws Exception {
 		long begun = pauseReceiver();
 		int sent = 0;
 		boolean refused = false;

@@ -67,7 +67,7 @@ class ReceiveOutageTests {
 	 * was sent later.
 	 */
 	@Test
-	void whenOlderAnnouncementIsReadAfterTheLeaveMessageShouldNotReportThePeerUpAgain() throws Exception {
+	void nodeThatHasLeftShouldStayDownWhenItsOldAnnouncementArrivesLate() throws Exception {
 		GossipClusterService node = node(Duration.ofSeconds(1));
 		GossipClusterService other = this.cluster.node("b@127.0.0.1",
 				(builder) -> builder.peers(List.of("127.0.0.1:" + this.cluster.port())));

@@ -152,7 +152,7 @@ class RelinkTests {
 	 * announces fifty node names per second, so that both nodes keep dialling it.
 	 */
 	@Test
-	void whenDialsToAnUnresponsiveHostHangShouldStillRestoreAResetLink() throws Exception {
+	void unresponsiveHostShouldNotPreventOtherNodesFromReconnecting() throws Exception {
 		CountDownLatch caughtA = tarpit(this.scriptOfA);
 		CountDownLatch caughtB = tarpit(this.scriptOfB);
 		DatagramChannel sender = sender("127.0.0.2");
@@ -175,7 +175,7 @@ class RelinkTests {
 	 * Each unreachable node has its own address and announces itself once per interval.
 	 */
 	@Test
-	void whenManyAnnouncedHostsAreUnreachableShouldStillRestoreAResetLink() throws Exception {
+	void manyUnreachableHostsShouldNotPreventOtherNodesFromReconnecting() throws Exception {
 		int port = unresponsivePort();
 		register("far", UNREACHABLE_NODES, port, this.scriptOfA);
 		register("far", UNREACHABLE_NODES, port, this.scriptOfB);
@@ -199,7 +199,7 @@ class RelinkTests {
 	}
 
 	@Test
-	void whenNoAnnouncementArrivesShouldStillRestoreAResetLink() throws Exception {
+	void nodesShouldReconnectEvenIfNoAnnouncementArrives() throws Exception {
 		Set<AnnouncementChannel> droppingChannels = ConcurrentHashMap.newKeySet();
 		this.network.receiveBy((channel, buffer, timeout, handler) -> {
 			droppingChannels.add(channel);

@@ -195,11 +195,11 @@ class ThreadErrorTests {
 			List<String> seen = this.debugged.status();
 			List<String> seenByOther = other.status();
 			assertThat(seen)
-				.as("status of the debugged node (%s); the peer's status is %s; log: %s", when, seenByOther,
+				.as("status of the node under test (%s); status of the other node: %s; log: %s", when, seenByOther,
 						this.debugged.log())
 				.contains("member " + OTHER + " CONNECTED")
 				.noneMatch((line) -> line.startsWith("problem ") && !line.startsWith("problem Thread '"));
-			assertThat(seenByOther).as("status of the peer (%s); log: %s", when, other.log())
+			assertThat(seenByOther).as("status of the other node (%s); log: %s", when, other.log())
 				.contains("health UP", "member " + DEBUGGED + " CONNECTED");
 		});
 	}
