@@ -35,7 +35,7 @@ class OverloadedNodeTests {
 	private final TestCluster.Recorder recorder = new TestCluster.Recorder();
 
 	@Test
-	void whenOverloadDropsAnnouncementsShouldReportNoNodeDown() {
+	void announcementsLostToOverloadShouldNotCauseADownEvent() {
 		try (TestCluster cluster = new TestCluster()) {
 			GossipClusterService node = cluster.node("a@127.0.0.1",
 					(builder) -> builder.interval(INTERVAL).transport(this.network).listener(this.recorder));

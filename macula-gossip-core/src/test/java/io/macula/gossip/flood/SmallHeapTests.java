@@ -123,7 +123,7 @@ class SmallHeapTests {
 	}
 
 	@Test
-	void whenMetadataChangesQueueBehindASlowListenerShouldNotRunOutOfMemory() throws Exception {
+	void backlogOfMetadataEventsShouldNotExhaustTheHeap() throws Exception {
 		String name = "changes@127.0.0.1";
 		Socket link = link("changes");
 		for (int i = 0; i < 1900; i++) {
