@@ -36,7 +36,7 @@ class FirewallTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void whenOnlyOneNodeListsTheOtherAsAPeerBothShouldConnect(ConnectionMode mode) throws Exception {
+	void twoNodesShouldConnectWhenOnlyOneListsTheOtherAsAPeer(ConnectionMode mode) throws Exception {
 		this.lan.run("no-multicast", "all");
 		this.lan.run("firewall", 1, "45892", "9100");
 		this.lan.run("firewall", 2, "45892", "9100");
@@ -51,7 +51,7 @@ class FirewallTests {
 	}
 
 	@Test
-	void whenThePathDropsLargePacketsBothNodesShouldReportAnMtuProblem() {
+	void bothNodesShouldReportAnMtuProblemWhenTheNetworkDropsLargePackets() {
 		this.lan.run("drop-large", 1400);
 		JvmPeer a = this.lan.start(1, "name=a@10.77.0.1", "secret=hush", "tick-time=10000");
 		JvmPeer b = this.lan.start(2, "name=b@10.77.0.2", "secret=hush", "tick-time=10000", "metadata-bytes=1800");

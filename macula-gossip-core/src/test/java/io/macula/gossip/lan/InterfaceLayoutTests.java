@@ -48,7 +48,7 @@ class InterfaceLayoutTests {
 	}
 
 	@Test
-	void whenPeerNamesResolveOnlyAfterStartUpShouldSwitchToTheOverlayNetwork() throws IOException {
+	void nodeShouldSwitchToTheOverlayNetworkOnceDnsResolvesItsPeers() throws IOException {
 		Path hosts = swarm("");
 		JvmPeer a = this.lan.start(1, hosts, "secret=hush", "peers=tasks.app");
 		JvmPeer b = this.lan.start(2, hosts, "secret=hush", "peers=tasks.app");

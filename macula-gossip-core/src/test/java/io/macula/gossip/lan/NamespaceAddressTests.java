@@ -39,7 +39,7 @@ class NamespaceAddressTests {
 	private static final Duration LONGER_THAN_DETECTION_TIME = Duration.ofMillis(1500);
 
 	@Test
-	void whenMulticastGroupIsIpv6ShouldFormAClusterWithSiteLocalOrLinkLocalScope() {
+	void nodesShouldFormAClusterOverIpv6Multicast() {
 		List<Settings> clusters = List.of(Settings.of("site", "addr=ff15::6d61:6375", "port=15901"),
 				Settings.of("link", "addr=ff02::6d61:6375", "port=15902"),
 				Settings.of("scoped", "addr=ff02::6d61:6375%eth0", "port=15903"),
