@@ -55,7 +55,7 @@ class NamespaceClusterTests extends NamespaceFixture {
 	}
 
 	@Test
-	void whenTrafficIsBlockedOneWayShouldReportTheReceiverDownOnlyInDistributionMode() {
+	void hostThatStopsReceivingPacketsFromANodeShouldReportThatNodeDown() {
 		awaitNormalDetectionTimes();
 		List<JvmPeer> blockedSender = this.hosts.subList(0, 1);
 		List<JvmPeer> blockedReceiver = this.hosts.subList(1, 2);
@@ -88,7 +88,7 @@ class NamespaceClusterTests extends NamespaceFixture {
 	}
 
 	@Test
-	void whenOnePacketInSevenIsLostShouldReportNoLinkedNodeDown() {
+	void linkedNodesShouldStayUpWhenOnePacketInSevenIsLost() {
 		this.lan.run("loss", 7);
 		ClusterView.assertNothingSeenFor(Duration.ofSeconds(30), this.links);
 		long healed = HostCluster.now();
@@ -102,7 +102,7 @@ class NamespaceClusterTests extends NamespaceFixture {
 				assertThat(seen.events().get(i).what()).as("events alternate between down and up in %s", seen)
 					.isEqualTo((i % 2 == 0) ? "down SILENT" : "up");
 				assertThat(seen.events().get(i).at())
-					.as("each event occurs before the deadline for recovering from the packet loss: %s", seen)
+					.as("up and down events stop soon after the packet loss ends: %s", seen)
 					.isLessThan(healed + HostCluster.UP_WITHIN.toMillis());
 			}
 		}

@@ -61,7 +61,7 @@ class OneSeedTests {
 	}
 
 	@Test
-	void whenContainersShareOneConfiguredPeerShouldLinkThroughTheirAdvertisedPorts() {
+	void twoContainersShouldFindEachOtherThroughTheSameConfiguredPeer() {
 		this.lan.run("container", 2, 5, "udp:32000:45892", "tcp:32001:9100");
 		this.lan.run("container", 3, 6, "udp:33000:45892", "tcp:33001:9100");
 		vm(1);

@@ -29,7 +29,7 @@ class TranslatedAddressTests {
 	}
 
 	@Test
-	void whenContainerPortsAreMappedToDifferentHostPortsNodesShouldLink() {
+	void nodesInContainersShouldLinkThroughRemappedPorts() {
 		this.lan.run("container", 1, 4, "udp:31000:45892", "tcp:31001:9100");
 		this.lan.run("container", 2, 5, "udp:32000:45892", "tcp:32001:9100");
 		// Both nodes use the same peer list, so each node also sends announcements to
@@ -44,7 +44,7 @@ class TranslatedAddressTests {
 	}
 
 	@Test
-	void whenMappedLinkPortIsNotAdvertisedTheErrorShouldSuggestTheAdvertisedPortSetting() {
+	void errorShouldSuggestTheAdvertisedPortSettingWhenAContainerPortIsRemapped() {
 		this.lan.run("container", 1, 4, "udp:45892:45892", "tcp:31001:9100");
 		this.lan.run("container", 2, 5, "udp:45892:45892", "tcp:31001:9100");
 		JvmPeer a = this.lan.start(4, "name=a@10.77.0.1", "secret=hush", "link-port=9100", "peers=10.77.0.2");
@@ -54,7 +54,7 @@ class TranslatedAddressTests {
 	}
 
 	@Test
-	void whenContainerHostIsNotAdvertisedTheErrorShouldSuggestTheAdvertisedHostSetting() {
+	void errorShouldSuggestTheAdvertisedHostSettingWhenAContainerOmitsIt() {
 		this.lan.run("container", 1, 4, "udp:45892:45892", "tcp:9100:9100");
 		this.lan.run("container", 2, 5, "udp:45892:45892", "tcp:9100:9100");
 		JvmPeer a = this.lan.start(4, "secret=hush", "link-port=9100", "peers=10.77.0.2");
@@ -63,7 +63,7 @@ class TranslatedAddressTests {
 	}
 
 	@Test
-	void whenPeerConnectsThroughASidecarProxyShouldTakeItsAddressFromItsAnnouncements() {
+	void nodeBehindASidecarProxyShouldBeListedWithItsOwnAddress() {
 		// Simulate a sidecar proxy. The firewall forces node b to open the link, and NAT
 		// makes node a see that connection as coming from 127.0.0.6.
 		this.lan.run("firewall", 2, "45892", "1");
