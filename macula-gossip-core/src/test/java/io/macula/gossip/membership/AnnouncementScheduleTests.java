@@ -36,7 +36,7 @@ class AnnouncementScheduleTests {
 	}
 
 	@Test
-	void whenNewNodeIsAlreadyBeingDialledShouldDelayTheReplyBy375Millis() {
+	void replyToANewNodeShouldBeDelayedIfThatNodeIsAlreadyBeingDialled() {
 		this.schedule.announced(0);
 		this.schedule.replyToDialledNewcomer(1, millis(700));
 		assertThat(this.schedule.nextAt()).isBetween(millis(1075), millis(1085));
@@ -53,7 +53,7 @@ class AnnouncementScheduleTests {
 	}
 
 	@Test
-	void announceAtOnceShouldMakeTheNextAnnouncementDueNoLaterThanNow() {
+	void requestForAnImmediateAnnouncementShouldOverrideTheRegularSchedule() {
 		this.schedule.announced(0);
 		this.schedule.announceAtOnce(millis(3));
 		assertThat(this.schedule.nextAt()).isEqualTo(millis(3));

@@ -39,7 +39,7 @@ class HeartbeatIntervalTests {
 			(effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 
 	@Test
-	void whenPeerHasALongerAnnouncementIntervalShouldReportThatIntervalOnce() {
+	void nodeWithALongerAnnouncementIntervalShouldBeReportedAsSlowOnlyOnce() {
 		for (long now = 0; now <= 120_000; now += 500) {
 			if (now % 6000 == 0) {
 				receiveAnnouncement(A, now);
@@ -71,7 +71,7 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void afterSixLongGapsBetweenAnnouncementsShouldTakeTheShortestGapAsThePeersInterval() {
+	void announcementIntervalOfASlowNodeShouldBeEstimatedFromItsShortestGap() {
 		long now = 0;
 		receiveAnnouncement(A, now);
 		for (int seconds : new int[] { 6, 5, 7, 6, 7 }) {
@@ -95,13 +95,13 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void shouldExtendTimeoutOnlyIfPeersAnnouncementIntervalIsSignificantlyLonger() {
+	void failureTimeoutShouldBeExtendedOnlyForANodeThatAnnouncesMuchLessOften() {
 		assertThat(silenceUntilDown(1800)).isEqualTo(4800);
 		assertThat(silenceUntilDown(2500)).isEqualTo(8000);
 	}
 
 	@Test
-	void whenConfiguredTimeoutsAllowForPeersLongerIntervalShouldNotReportThePeerAsSlow() {
+	void nodeShouldNotBeReportedAsSlowIfItAnnouncesWithinTheConfiguredTimeout() {
 		List<String> tolerantEffects = new ArrayList<>();
 		Membership tolerant = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL,

@@ -51,7 +51,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void whenThereIsNoSecretShouldRejectLeaveMessageFromASecondHostUsingTheSameNodeName() {
+	void openClusterShouldRejectALeaveMessageFromAnotherHostThatUsesTheSameNodeName() {
 		Membership open = new Membership(SETTINGS.withSourceQuota(), new Random(1),
 				(effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 		InetSocketAddress otherSource = new InetSocketAddress(OTHER_ADDRESS, PORT);
@@ -64,12 +64,12 @@ class LeaveMessageTests {
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host");
 		open.announcementReceived(A, otherSource, 0, nanos(18_000));
 		assertThat(open.leaveReceived(A, OTHER_ADDRESS, WALL_CLOCK + 20_000, WALL_CLOCK + 20_000, nanos(18_100)))
-			.as("a leave message from the new address is accepted once the node has stopped announcing from its old address")
+			.as("after the node has moved, a leave message from its new address is accepted")
 			.isEqualTo(AnnouncementOutcome.KNOWN);
 	}
 
 	@Test
-	void whenLeaveIsReplayedShouldNotTakeRestartedNodeDown() {
+	void replayedLeaveMessageShouldNotMarkARestartedNodeDown() {
 		receiveAnnouncement(A, 0);
 		receiveLeave(A, WALL_CLOCK, WALL_CLOCK, 100);
 		receiveAnnouncement(A, 1000);
@@ -101,7 +101,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void whenPreviousLeaveMessageHasExpiredShouldAcceptANewOneWithAnEarlierTimestamp() {
+	void leaveMessageShouldBeAcceptedAfterTheClockIsSetBack() {
 		receiveAnnouncement(A, 0);
 		receiveLeave(A, WALL_CLOCK, WALL_CLOCK, 0);
 		receiveAnnouncement(A, 61_000);
@@ -123,13 +123,13 @@ class LeaveMessageTests {
 		receiveAnnouncement(c, 2);
 		receiveLeave(c, WALL_CLOCK, WALL_CLOCK, 2);
 		assertThat(receiveAnnouncement(A, 3))
-			.as("the node that left first can rejoin at once, because only the two latest leave messages are remembered")
+			.as("the first node can rejoin at once, because its leave message is no longer remembered")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(receiveAnnouncement(b, 3)).isEqualTo(AnnouncementOutcome.LEFT);
 	}
 
 	@Test
-	void whenTheFirstOfTwoLeaveMessagesWithFutureTimestampsIsReplayedShouldIgnoreIt() {
+	void replayOfAnOlderLeaveMessageShouldBeIgnoredEvenIfItsTimestampIsInTheFuture() {
 		receiveAnnouncement(A, 0);
 		receiveLeave(A, WALL_CLOCK + 29_000, WALL_CLOCK, 0);
 		receiveAnnouncement(A, 1000);
@@ -184,7 +184,7 @@ class LeaveMessageTests {
 			.as("a duplicate leave message is ignored, not reported as stale")
 			.isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(receiveLeave(A, WALL_CLOCK, WALL_CLOCK + 1600, 1600))
-			.as("a leave message is stale if its timestamp is at or before the time the previous leave message arrived")
+			.as("a leave message that was sent before the previous one arrived is rejected as stale")
 			.isEqualTo(AnnouncementOutcome.STALE);
 		assertThat(this.effects).isEmpty();
 		receiveLeave(A, WALL_CLOCK + 1700, WALL_CLOCK + 1700, 1700);
@@ -201,7 +201,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void whenNodeChangesAddressShouldAcceptLeaveMessageFromOldAddressForTwoIntervals() {
+	void leaveMessageFromAPreviousAddressShouldBeAcceptedOnlyShortlyAfterTheAddressChanges() {
 		InetSocketAddress otherSource = new InetSocketAddress(OTHER_ADDRESS, PORT);
 		receiveAnnouncement(A, 0);
 		this.membership.announcementReceived(A, otherSource, 0, nanos(1000));

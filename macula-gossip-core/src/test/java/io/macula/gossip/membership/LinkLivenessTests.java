@@ -136,7 +136,7 @@ class LinkLivenessTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void whenLinkedNodeHasNeverAnnouncedItselfShouldSuspectItOnlyIfItIsAJavaNode(boolean sendsMetadata) {
+	void linkedNodeThatNeverAnnouncesItselfShouldBeProbedOnlyIfItIsAJavaNode(boolean sendsMetadata) {
 		this.membership.linkUp(A, ADDRESS, sendsMetadata, false, 0);
 		this.membership.metadataReceived(A, PublishedMetadata.NONE, 0);
 		tickThrough(0, 600_000);
@@ -151,7 +151,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void whenLinkedNodeStopsAnnouncingFromItsLinkAddressShouldProbeIt() {
+	void linkedNodeShouldBeProbedWhenItsAnnouncementsStop() {
 		receiveAnnouncement(A, 0);
 		this.membership.linkUp(A, ADDRESS, false, false, nanos(10));
 		tickThrough(10, 4000);
@@ -159,7 +159,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void whenLinkedNodeHasNeverAnnouncedFromItsLinkAddressShouldNotSuspectItForSilence() throws Exception {
+	void announcementsFromAnotherAddressShouldNotStartFailureDetectionForALinkedNode() throws Exception {
 		InetSocketAddress otherSource = new InetSocketAddress(InetAddress.getByName("10.0.0.66"), 45892);
 		this.membership.announcementReceived(A, otherSource, 0, 0);
 		this.membership.linkUp(A, ADDRESS, false, false, nanos(10));
@@ -174,7 +174,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void whenNodeRelinksFromSameAddressShouldKeepMonitoringIt() {
+	void reconnectedNodeShouldStillBeProbedWhenItGoesSilent() {
 		receiveAnnouncement(A, 0);
 		this.membership.linkUp(A, ADDRESS, false, false, nanos(10));
 		this.membership.linkDown(A, "it closed", nanos(20));

@@ -54,7 +54,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenThereIsNoSecretShouldDialANewNodeInsteadOfReplyingImmediately() {
+	void openClusterShouldDialANewNodeBeforeReplyingToItsAnnouncement() {
 		Membership open = new Membership(SETTINGS.withSourceQuota(), new Random(1), (effect) -> {
 		}, 0);
 		InetSocketAddress source = new InetSocketAddress(ADDRESS, PORT);
@@ -169,7 +169,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenTableIsFullShouldNotEvictANodeThatWasAnnouncedAndThenLinked() {
+	void whenTableIsFullShouldNotEvictALinkedNode() {
 		receiveAnnouncement(0);
 		linkUp(1);
 		this.membership.linkUp(NodeName.of("b@host"), ADDRESS, false, false, nanos(2));
@@ -293,7 +293,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenUnauthenticatedHostsFillTableShouldKeepNodeWhoseLinkWasJustLost() {
+	void floodOfUnauthenticatedNodesShouldNotEvictARecentlyDisconnectedNode() {
 		linkUp(0);
 		this.membership.linkDown(A, "it closed", nanos(100));
 		for (int i = 0; i < 10; i++) {

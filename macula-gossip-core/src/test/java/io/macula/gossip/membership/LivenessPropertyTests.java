@@ -115,7 +115,7 @@ class LivenessPropertyTests {
 	}
 
 	@Property(tries = 300)
-	void whenNodesInFullTableAreForgottenShouldAdmitNewNodes(@ForAll("histories") List<Step> history,
+	void fullTableShouldAdmitNewNodesOnceItsOldEntriesExpire(@ForAll("histories") List<Step> history,
 			@ForAll ConnectionMode mode) {
 		Run run = new Run(mode, history);
 		run.closeLinksOfNonAnnouncingNodes();
@@ -278,7 +278,7 @@ class LivenessPropertyTests {
 		 */
 		void failAllDials() {
 			for (int round = 0; !this.dials.isEmpty(); round++) {
-				assertThat(round).as("consecutive rounds in which a failed dial was retried immediately")
+				assertThat(round).as("number of immediate redials in a row")
 					.isLessThan(2 * NODES);
 				List.copyOf(this.dials.keySet()).forEach((node) -> end(node, true));
 			}

@@ -33,7 +33,7 @@ class LocalHealthBoundaryTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenProcessPausesForOverTwoIntervalsShouldPostponeFailureDetectionWhicheverThreadResumesFirst(
+	void longProcessPauseShouldPostponeFailureDetectionWhicheverThreadResumesFirst(
 			boolean announcementsOnly) {
 		long now = START + 2 * INTERVAL + 1;
 		LocalHealth tickFirst = new LocalHealth(INTERVAL, announcementsOnly, START);
@@ -48,7 +48,7 @@ class LocalHealthBoundaryTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenTickIsLateByMoreThanAFifthOfAnIntervalShouldPostponeFailureDetection(boolean announcementsOnly) {
+	void whenLocalTimerIsLateShouldPostponeFailureDetection(boolean announcementsOnly) {
 		LocalHealth health = new LocalHealth(INTERVAL, announcementsOnly, START);
 		health.ticked(START + LATE, START);
 		assertThat(health.detectFrom()).isEqualTo(START);
@@ -57,7 +57,7 @@ class LocalHealthBoundaryTests {
 	}
 
 	@Test
-	void whenConsecutiveTicksAreLateShouldPostponeFailureDetectionOnlyOnce() {
+	void whenLocalTimerIsLateTwiceInARowShouldPostponeFailureDetectionOnlyOnce() {
 		LocalHealth health = new LocalHealth(INTERVAL, false, START);
 		long first = START + LATE + 1;
 		health.ticked(first, START);
@@ -69,11 +69,11 @@ class LocalHealthBoundaryTests {
 		assertThat(health.detectFrom()).isEqualTo(resumedAt);
 		long next = resumedAt + LATE + 1;
 		health.ticked(next, resumedAt);
-		assertThat(health.detectFrom()).as("once failure detection has resumed, the next late tick postpones it again")
+		assertThat(health.detectFrom()).as("after failure detection has resumed, a late timer postpones it again")
 			.isEqualTo(next + INTERVAL / 2);
 		health.ticked(next + 1, next);
 		health.ticked(next + LATE + 2, next + 1);
-		assertThat(health.detectFrom()).as("a late tick postpones failure detection if the previous tick was on time")
+		assertThat(health.detectFrom()).as("a late timer postpones failure detection if its previous run was on time")
 			.isEqualTo(next + LATE + 2 + INTERVAL / 2);
 	}
 

@@ -78,7 +78,7 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void eventsDialsAndProbesShouldBeTriggeredOnlyByTheExpectedInputs(@ForAll("histories") List<Step> history,
+	void everyEventDialAndProbeShouldHaveAValidCause(@ForAll("histories") List<Step> history,
 			@ForAll ConnectionMode mode) {
 		Run run = new Run(history, mode, false);
 		boolean links = mode == ConnectionMode.DISTRIBUTION;
@@ -133,7 +133,7 @@ class MembershipPropertyTests {
 						.isTrue();
 					if (step.kind() != Kind.ANNOUNCEMENT && step.kind() != Kind.TICK) {
 						assertThat(newlyAnnounced && linked.contains(node))
-							.as("a failed dial is retried immediately only if a previously linked node announced itself again")
+							.as("an immediate redial requires both an earlier link and a new announcement")
 							.isTrue();
 					}
 				}
@@ -199,7 +199,7 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void connectedNodesInTheTableShouldBeExactlyThoseLastReportedUp(@ForAll("histories") List<Step> history,
+	void nodeShouldBeListedAsConnectedOnlyWhileItIsReportedUp(@ForAll("histories") List<Step> history,
 			@ForAll ConnectionMode mode) {
 		Run run = new Run(history, mode, false);
 		run.membership.view().members().forEach((member) -> run.membership.probeAnswered(member.name(), run.now));

@@ -162,7 +162,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void whenAddressExceedsItsQuotaShouldNotEvictANodeThatCameBackUp() {
+	void nodeThatCameBackUpShouldNotBeEvictedWhenItsAddressAnnouncesTooManyNodes() {
 		Membership open = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 100)
 					.withSourceQuota(),
@@ -242,7 +242,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void whenTickedAtEachDeadlineShouldMarkSilentNodeDownExactlyOnTime() {
+	void silentNodeShouldBeMarkedDownExactlyWhenItsTimeoutExpires() {
 		receiveAnnouncement(A, 0);
 		long now = 0;
 		List<Long> downAt = new ArrayList<>();

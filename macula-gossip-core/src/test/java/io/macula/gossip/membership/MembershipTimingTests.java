@@ -76,19 +76,19 @@ class MembershipTimingTests {
 			many.tick(now);
 			lastTick = now;
 		}
-		assertThat(shortestGap).as("shortest time between two ticks, in ns").isEqualTo(millis * 1_000_000L);
+		assertThat(shortestGap).as("shortest time between two runs of failure detection, in ns").isEqualTo(millis * 1_000_000L);
 		assertThat(many.view().members()).hasSize(size).allMatch((member) -> member.state() == NodeState.DISCOVERED);
 	}
 
 	@Test
-	void whenForgetTimeoutHasExpiredSinceLinkLossShouldStopRedialling() {
+	void redialsShouldStopWhenTheForgetTimeoutExpires() {
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 0);
 		this.membership.linkDown(A, "it closed", 0);
 		receiveAnnouncement(1);
 		this.membership.connectFailed(A, "refused", 1);
 		this.membership.tick(LIMITS.forgetAfter().toNanos());
 		assertThat(connects())
-			.as("the node is dialled once for its announcement, and is not redialled when the forget-after timeout expires")
+			.as("the node is not redialled after the forget-after timeout has expired")
 			.isOne();
 		assertThat(this.membership.view().size())
 			.as("the node stays listed because it announced itself after the link closed")
@@ -138,7 +138,7 @@ class MembershipTimingTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void nextDeadlineShouldBeInFutureAfterEveryTick(ConnectionMode mode) {
+	void nextDeadlineShouldBeInTheFutureAfterEachTimerRun(ConnectionMode mode) {
 		Membership other = new Membership(new MembershipSettings(mode, INTERVAL, LIMITS, 10), new Random(1),
 				this.effects::add, 0);
 		NodeName failed = NodeName.of("failed@host");
@@ -184,7 +184,7 @@ class MembershipTimingTests {
 	}
 
 	@Test
-	void whenNodeNeverAnnouncedItselfLastHeardTimeShouldBeItsConnectionTime() {
+	void lastHeardAtShouldReturnTheConnectionTimeForANodeThatNeverAnnouncedItself() {
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 7);
 		assertThat(this.membership.view().members()).singleElement()
 			.satisfies((member) -> assertThat(member.lastHeardAt()).isEqualTo(7));
@@ -207,7 +207,7 @@ class MembershipTimingTests {
 	}
 
 	@Test
-	void whenDialIsRefusedAnnouncementsShouldTriggerNoRedialForOneInterval() {
+	void refusedDialShouldNotBeRetriedForOneAnnouncementInterval() {
 		receiveAnnouncement(0);
 		this.membership.connectRefused(A, "it came from elsewhere", 7);
 		receiveAnnouncement(7 + INTERVAL_NANOS - 1);

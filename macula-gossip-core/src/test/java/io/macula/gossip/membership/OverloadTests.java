@@ -55,7 +55,7 @@ class OverloadTests {
 	}
 
 	@Test
-	void whenOverloadEndedBeforeLastAnnouncementShouldNotDelayFailureDetection() {
+	void pastOverloadShouldNotDelayFailureDetection() {
 		runOverloadedUntil(1000);
 		runNormallyUntil(2000);
 		receiveAnnouncement(A);
@@ -65,14 +65,14 @@ class OverloadTests {
 	}
 
 	@Test
-	void whenNodeGoesDownDuringLocalOverloadTheReportedCauseShouldMentionTheOverload() {
+	void causeOfADownEventShouldMentionALocalOverload() {
 		receiveAnnouncement(A);
 		runOverloadedUntil(20_000);
 		assertThat(this.membership.view().member(A).downCause()).contains("19800 ms", "datagrams arrived faster");
 	}
 
 	@Test
-	void whenOverloadEndsShouldScheduleNextTickForTheEndOfTheExtendedTimeout() {
+	void nextDeadlineShouldIncludeTheTimeSpentOverloaded() {
 		receiveAnnouncement(A);
 		runOverloadedUntil(3000);
 		runNormallyUntil(6000);
@@ -80,7 +80,7 @@ class OverloadTests {
 	}
 
 	@Test
-	void whenFloodedWithNewNodeNamesShouldExtendTimeoutOnlyForNodesThatAnnouncedTwice() {
+	void overloadShouldNotDelayFailureDetectionForNodesThatAnnouncedOnlyOnce() {
 		receiveAnnouncement(A);
 		runNormallyUntil(1500);
 		receiveAnnouncement(A);
@@ -99,7 +99,7 @@ class OverloadTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "0, 38400", "60000, 53400" })
-	void whenSecondAnnouncementIsVeryLateShouldExtendFailureTimeoutToItsMaximum(long overload, long silence) {
+	void briefOverloadShouldCauseTheLongestFailureTimeoutForANodeThatRarelyAnnounces(long overload, long silence) {
 		receiveAnnouncement(A);
 		runNormallyUntil(20_000);
 		receiveAnnouncement(A);

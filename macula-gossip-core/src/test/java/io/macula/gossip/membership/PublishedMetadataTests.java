@@ -63,7 +63,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whenMetadataIsLateShouldReportNodeUpOnceItAnswersAProbe() {
+	void nodeWhoseMetadataIsLateShouldBeReportedUpOnceItAnswersAProbe() {
 		linkUp(0);
 		assertThat(this.membership.nextDeadline()).isEqualTo(nanos(500));
 		this.membership.tick(nanos(499));
@@ -80,7 +80,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whileOtherNodesKeepConnectingShouldWaitFiveSecondsForMetadataBeforeProbing() {
+	void waitForMetadataShouldLastAtMostFiveSecondsWhileOtherNodesKeepConnecting() {
 		Membership many = membership(INTERVAL, 100);
 		many.linkUp(A, ADDRESS, true, false, 0);
 		for (int now = 0; now < 10_000; now += 100) {
@@ -100,7 +100,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whenOneNodeSendsMetadataShouldRestartTheWaitForOtherNodesMetadata() {
+	void metadataFromOneNodeShouldExtendTheWaitForMetadataFromOtherNodes() {
 		Membership three = membership(INTERVAL, 3);
 		NodeName other = NodeName.of("b@host");
 		three.linkUp(A, ADDRESS, true, false, 0);

@@ -135,7 +135,7 @@ class ReconnectTests {
 	}
 
 	@Test
-	void announcementFromTheSamePortShouldCountAsARestartOnlyHalfAnIntervalAfterLinkLoss() {
+	void announcementFromTheSamePortShouldNotCountAsARestartJustAfterTheLinkIsLost() {
 		assertThat(receiveAnnouncement(OLD_SOURCE, LOST_AT + 749)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(receiveAnnouncement(OLD_SOURCE, LOST_AT + 750)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 	}
@@ -146,7 +146,7 @@ class ReconnectTests {
 	}
 
 	@Test
-	void whenDialToRestartedNodeIsRefusedFurtherAnnouncementsShouldNotBypassTheBackOff() {
+	void repeatedAnnouncementsShouldNotBypassTheBackOffAfterARefusedDial() {
 		receiveAnnouncement(RESTARTED_SOURCE, LOST_AT + 400);
 		this.membership.connectRefused(A, "no proof", nanos(LOST_AT + 400));
 		this.effects.clear();
@@ -171,13 +171,13 @@ class ReconnectTests {
 	}
 
 	@Test
-	void whenDialIsReportedRefusedAndThenFailedShouldBackOffFromTheFailure() {
+	void secondFailureReportForTheSameDialShouldRestartTheBackOff() {
 		receiveAnnouncement(RESTARTED_SOURCE, LOST_AT + 400);
 		this.membership.connectRefused(A, "no proof in time", nanos(LOST_AT + 1000));
 		receiveAnnouncement(RESTARTED_SOURCE, LOST_AT + 1001);
 		this.effects.clear();
 		this.membership.connectFailed(A, "the proof came late, and nothing listens there", nanos(LOST_AT + 1010));
-		assertThat(this.effects).as("a failure reported for an already refused dial triggers no immediate redial")
+		assertThat(this.effects).as("a second failure report for the same attempt causes no immediate redial")
 			.isEmpty();
 		this.membership.tick(nanos(LOST_AT + 1010 + 749));
 		assertThat(this.effects).as("no redial starts within half an interval of the failure").isEmpty();
@@ -209,7 +209,7 @@ class ReconnectTests {
 	}
 
 	@Test
-	void whenAnotherAddressAnnouncesTheNodeWithoutAPortShouldNotDialThePreviousPort() {
+	void dialShouldNotUseAPortThatWasAnnouncedFromAnotherAddress() {
 		this.linkPorts.clear();
 		this.membership.announcementReceived(A, OTHER_HOST, 666, nanos(LOST_AT + 1));
 		this.membership.connectRefused(A, "its host is another one", nanos(LOST_AT + 2));

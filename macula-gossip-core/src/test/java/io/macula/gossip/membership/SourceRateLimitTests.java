@@ -69,7 +69,7 @@ class SourceRateLimitTests {
 	}
 
 	@Test
-	void whenPerAddressQuotaIsSmallRateLimitingShouldStartOnceTheQuotaIsReached() {
+	void addressShouldBeRateLimitedOnceItReachesItsQuotaOfNodeNames() {
 		Membership small = new Membership(new MembershipSettings(ConnectionMode.DISTRIBUTION, INTERVAL,
 				FailureDetection.forInterval(INTERVAL), 400)
 			.withSourceQuota(), new Random(1), (effect) -> {
