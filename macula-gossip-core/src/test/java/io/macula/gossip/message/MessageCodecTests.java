@@ -281,7 +281,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void whenJsonSerializationFailsErrorShouldNameTheClassOfTheValue() {
+	void jsonSerializationErrorShouldNameTheClassOfTheValue() {
 		List<Object> cycle = new ArrayList<>();
 		Holder inCycle = new Holder(cycle);
 		cycle.add(inCycle);
