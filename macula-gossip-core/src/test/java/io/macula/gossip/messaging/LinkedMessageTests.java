@@ -44,7 +44,7 @@ class LinkedMessageTests {
 	}
 
 	@Test
-	void whenNodeRestartsItsHandlersShouldStillAnswerRemoteCalls() throws Exception {
+	void handlersShouldStillAnswerRemoteCallsAfterTheirNodeRestarts() throws Exception {
 		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1");
 		b.getMessenger().register("double", (message) -> 2 * (Integer) message.body());
 		this.a.start();

@@ -40,7 +40,7 @@ class LocalMessageTests {
 	}
 
 	@Test
-	void callToALocalEchoHandlerShouldReturnACopyOfTheRequestEvenAfterARestart() {
+	void localCallShouldReturnACopyInsteadOfTheOriginalObject() {
 		byte[] large = new byte[3_000_000];
 		this.messenger.register("echo", GossipMessage::body);
 		for (int start = 0; start < 2; start++) {

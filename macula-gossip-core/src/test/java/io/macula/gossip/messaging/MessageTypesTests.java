@@ -123,7 +123,7 @@ class MessageTypesTests {
 	}
 
 	@Test
-	void whenValueCannotBeEncodedSendAndCallShouldThrowImmediately() {
+	void sendingAValueThatCannotBeEncodedShouldThrowImmediately() {
 		GossipMessenger messenger = a.getMessenger();
 		assertThatIllegalArgumentException().isThrownBy(() -> messenger.send(B, "echo", "\uD800"));
 		assertThatIllegalArgumentException().isThrownBy(() -> messenger.call(B, "echo", "\uD800", Object.class));
