@@ -179,7 +179,7 @@ class GroupChannelTests {
 
 	@Test
 	@Timeout(10)
-	void whenWakeUpWasCalledFirstReceiveShouldReturnImmediately() throws Exception {
+	void receiveShouldReturnImmediatelyAfterAnEarlierCallToWakeUp() throws Exception {
 		try (GroupChannel channel = open()) {
 			channel.wakeUp();
 			channel.receive(ByteBuffer.allocate(100), TIMEOUT, (datagram, source, arrival, origin) -> {
@@ -189,7 +189,7 @@ class GroupChannelTests {
 	}
 
 	@Test
-	void whenNoDatagramArrivesReceiveShouldReturnAfterTheTimeout() throws Exception {
+	void receiveShouldReturnAfterTheTimeoutIfNoDatagramArrives() throws Exception {
 		try (GroupChannel channel = open()) {
 			channel.receive(ByteBuffer.allocate(100), Duration.ofMillis(1), (datagram, source, arrival, origin) -> {
 				throw new AssertionError("Received a datagram although none was sent");

@@ -26,7 +26,7 @@ class InterfaceBindingTests {
 	}
 
 	@Test
-	void socketKeyShouldDependOnNameIndexAndAddressButNotOnSelectionReason() {
+	void socketKeyShouldNotDependOnWhyTheInterfaceWasChosen() {
 		List<Object> key = binding("eth0", 2, "192.168.1.17", "configured").socketKey();
 		assertThat(binding("eth0", 2, "192.168.1.17", "found").socketKey()).isEqualTo(key);
 		assertThat(List.of(binding("eth1", 2, "192.168.1.17", "").socketKey(),

@@ -61,7 +61,7 @@ class InterfaceChoiceTests {
 	}
 
 	@Test
-	void whenPeersAreBehindVpnShouldUseVpnFirstAndLanSecond() {
+	void whenPeersAreBehindAVpnShouldListTheVpnInterfaceBeforeTheLanInterface() {
 		List<LocalInterface> available = List.of(adapter("eth0", "eth0", "192.168.1.17"),
 				adapter("wg0", "wg0", "10.8.0.2"));
 		assertThat(
@@ -81,7 +81,7 @@ class InterfaceChoiceTests {
 	}
 
 	@Test
-	void whenVpnInUseGainsAnAddressShouldKeepCurrentAddress() {
+	void whenVpnInterfaceGainsASecondAddressShouldKeepUsingTheCurrentAddress() {
 		List<InterfaceBinding> inUse = rules(List.of(adapter("tap0", "tap0", "10.8.0.9")), List.of())
 			.automatic(null, true)
 			.interfaces();

@@ -246,7 +246,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void whenConfiguredInterfaceIsMissingErrorShouldListTheAvailableInterfaces() {
+	void errorForAMissingInterfaceShouldListTheAvailableInterfaces() {
 		InterfaceBindings bindings = select("eth0", "eth7");
 		assertThat(bindings.interfaces()).extracting(InterfaceBinding::name).containsExactly("eth0");
 		assertThat(bindings.problems()).singleElement()
