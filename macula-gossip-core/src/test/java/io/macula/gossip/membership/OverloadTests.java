@@ -99,7 +99,7 @@ class OverloadTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "0, 38400", "60000, 53400" })
-	void briefOverloadShouldCauseTheLongestFailureTimeoutForANodeThatRarelyAnnounces(long overload, long silence) {
+	void deadNodeShouldBeMarkedDownWithinAMinuteEvenInTheWorstCase(long overload, long silence) {
 		receiveAnnouncement(A);
 		runNormallyUntil(20_000);
 		receiveAnnouncement(A);
