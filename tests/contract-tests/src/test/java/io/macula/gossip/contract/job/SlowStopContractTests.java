@@ -91,7 +91,7 @@ class SlowStopContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { OnTheScheduler.class, OnAnExecutorThatWaits.class })
-	void whenAwaitTerminationLetsAJobFinishShouldLogTheShutdownDelayWithoutAWarning(Class<?> application,
+	void shutdownShouldNotWarnIfAJobFinishesWithinTheAwaitTerminationPeriod(Class<?> application,
 			CapturedOutput output) {
 		ConfigurableApplicationContext context = start(application, false, TIMEOUT,
 				"spring.task.scheduling.shutdown.await-termination=true",
@@ -103,7 +103,7 @@ class SlowStopContractTests {
 	}
 
 	@Test
-	void whenTheContextIsStoppedButNotClosedShouldStillLogThatItWaitsForAJob(CapturedOutput output) {
+	void stoppingTheContextShouldLogThatItIsWaitingForAJob(CapturedOutput output) {
 		CompletableFuture<Void> stopped = CompletableFuture.runAsync(start(OnItsOwnExecutor.class, false)::stop);
 		Awaitility.await().until(() -> stopped.isDone() || output.getAll().contains(WAITING));
 		this.work.queue.add("end");
@@ -143,7 +143,7 @@ class SlowStopContractTests {
 	}
 
 	@Test
-	void whenAJobEndsJustAfterTheShutdownTimeoutShouldWarnOnlyThatItWasStillRunning(CapturedOutput output) {
+	void shutdownShouldWarnOnceIfAJobEndsJustAfterTheTimeout(CapturedOutput output) {
 		start(ReturnsWhenTheWaitEnds.class, false, TIMEOUT).close();
 		assertThat(Warnings.in(output)).singleElement().asString().contains("was still running when the wait ended");
 	}

@@ -56,7 +56,7 @@ class StandaloneJobContractTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "macula.gossip.leader.minimum-nodes=3", "macula.gossip.connection-mode=heartbeat",
 			"macula.gossip.auto-startup=false", "spring.main.lazy-initialization=true" })
-	void standaloneInstanceShouldLeadFromStartToStopAndRegainLeadershipAfterYielding(String property) {
+	void standaloneInstanceShouldBecomeLeaderAgainAfterYielding(String property) {
 		List<String> events;
 		try (ConfigurableApplicationContext context = Alone.STANDALONE.start(Application.class, Scheduler.ONE_THREAD,
 				property)) {
