@@ -92,7 +92,7 @@ class UnsetVariableContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Plain.class, InMemory.class, OnLoopback.class })
-	void unsetVariableInSecretsCookiesCacheNamesAndMetadataShouldStayAsLiteralText(Class<?> test) throws Exception {
+	void unsetVariableShouldStayAsLiteralTextInFreeTextProperties(Class<?> test) throws Exception {
 		load(test, Stream.concat(KEYS.stream(), Stream.of(CACHE_NAMES, "macula.gossip.metadata.zone"))
 			.map((name) -> name + "=" + UNSET), (context) -> {
 				assertThat(context.getBean(GossipProperties.class))
@@ -105,7 +105,7 @@ class UnsetVariableContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "peers", "port", "leader.enabled" })
-	void whenATestUsesTheRealNetworkAnUnsetVariableShouldFailAtStartUp(String name) {
+	void unsetVariableShouldFailAtStartUpIfTheTestUsesTheRealNetwork(String name) {
 		assertThatException()
 			.isThrownBy(() -> load(OnTheRealNetwork.class, Stream.of("macula.gossip." + name + "=" + UNSET),
 					(context) -> assertThat(context).as("the context must not start with an unresolved %s", name)
@@ -114,7 +114,7 @@ class UnsetVariableContractTests {
 	}
 
 	@Test
-	void whenATestStartsItsNodeManuallyWithAnUnsetVariableStartShouldThrow() throws Exception {
+	void startingANodeManuallyShouldThrowIfAVariableIsUnset() throws Exception {
 		load(Plain.class,
 				Stream.of("macula.gossip.environment=" + UNSET, "macula.gossip.interfaces=127.0.0.1",
 						"macula.gossip.ttl=0"),
@@ -131,7 +131,7 @@ class UnsetVariableContractTests {
 		assertThatException()
 			.isThrownBy(() -> load(WithALateVariable.class, Stream.of("macula.gossip.leader.enabled=${LEADER}"),
 					(context) -> assertThat(context)
-						.as("start-up fails if only a placeholder configurer can resolve leader.enabled")
+						.as("start-up fails if leader.enabled uses a variable from a placeholder configurer")
 						.isNull()))
 			.withStackTraceContaining("leader.enabled");
 	}
