@@ -34,7 +34,7 @@ class ApplicationSettingsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "servlet", "reactive" })
-	void whenTheMapperHasDefaultTypingShouldNotAffectEndpointJson(String type) {
+	void jacksonDefaultTypingShouldNotAffectEndpointJson(String type) {
 		int port = Applications.port(this.applications.start("orders", Application.class,
 				"spring.main.web-application-type=" + type, "management.endpoints.web.exposure.include=*"));
 		for (String path : List.of("gossip", "gossip/default", "gossip/default/a@b", "gossiptargets",
@@ -46,7 +46,7 @@ class ApplicationSettingsTests {
 	}
 
 	@Test
-	void whenGossipClusterTagIsRenamedMetersShouldKeepTheApplicationsOwnClusterTag() {
+	void metersShouldKeepTheApplicationsOwnClusterTag() {
 		MeterRegistry meters = this.applications
 			.start("orders", Application.class, "management.metrics.tags.cluster=prod-eu")
 			.getBean(MeterRegistry.class);

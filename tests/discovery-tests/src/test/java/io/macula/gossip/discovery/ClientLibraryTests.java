@@ -139,7 +139,7 @@ class ClientLibraryTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { CountingGateway.class, BuilderGateway.class })
-	void gatewayWithOnlyStaticRoutesShouldNotGetRepeatedHeartbeatEventsAfterAnInstanceJoins(Class<?> application) {
+	void gatewayWithStaticRoutesShouldNotReceiveRepeatedHeartbeatEvents(Class<?> application) {
 		try (ConfigurableApplicationContext gateway = applications.start("gateway", application,
 				"spring.main.web-application-type=reactive", "spring.cloud.gateway.server.webflux.enabled=true",
 				"spring.cloud.gateway.server.webflux.routes[0].uri=lb://stock",

@@ -122,7 +122,7 @@ class DiscoveryClientTests {
 	}
 
 	@Test
-	void whenServiceComesFromANonGossipDiscoveryClientLoadBalancerShouldStillCacheItsInstances(
+	void loadBalancerShouldStillCacheInstancesFromOtherDiscoveryClients(
 			@Autowired ApplicationContext context) {
 		LoadBalancerCacheManager caches = context.getBean(LoadBalancerCacheManager.class);
 		assertThat(this.loadBalancer.choose("billing").getPort()).isEqualTo(7000);

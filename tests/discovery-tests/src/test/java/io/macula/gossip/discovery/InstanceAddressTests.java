@@ -144,7 +144,7 @@ class InstanceAddressTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void whenARefreshChangesNonRefreshablePropertiesShouldLogTheirNamesOnceWithoutValues(@TempDir Path directory,
+	void refreshShouldLogTheNamesOfChangedPropertiesThatNeedARestart(@TempDir Path directory,
 			CapturedOutput output) throws IOException {
 		String unchanged = """
 				macula.gossip.accepted-secrets=${vault.next}

@@ -60,7 +60,7 @@ final class Load implements AutoCloseable {
 		Awaitility.await().atMost(1, TimeUnit.MINUTES).untilAsserted(() -> {
 			List<String> all = outcomes();
 			assertThat(all.size() - start)
-				.as("number of HTTP calls made while waiting for the expected instances to respond")
+				.as("number of HTTP calls made since the wait began")
 				.isGreaterThanOrEqualTo(WINDOW);
 			assertThat(Set.copyOf(all.subList(all.size() - WINDOW, all.size()))).containsExactlyInAnyOrder(labels);
 		});

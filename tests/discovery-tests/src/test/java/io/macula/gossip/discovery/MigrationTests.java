@@ -81,7 +81,7 @@ class MigrationTests {
 	}
 
 	@Test
-	void lookUpWithAHyphenShouldMatchANameWithAnUnderscoreOnlyIfThereIsNoExactMatch(CapturedOutput output) {
+	void serviceLookUpShouldTreatHyphensAsUnderscoresIfThereIsNoExactMatch(CapturedOutput output) {
 		DiscoveryClient client = this.applications
 			.start("order_service", OrdersApplication.class, "spring.cloud.consul.discovery.service-name=order.service",
 					"eureka.instance.appname=ORDER-SERVICE")
@@ -106,7 +106,7 @@ class MigrationTests {
 	}
 
 	@Test
-	void metadataAddedToTheRegistrationShouldReachOtherNodesWithCredentialsMaskedInEndpoints() {
+	void metadataAddedToTheRegistrationShouldReachOtherNodes() {
 		ConfigurableApplicationContext admin = this.applications.start("admin", OrdersApplication.class,
 				"management.endpoints.web.exposure.include=gossip,gossipdashboard");
 		int port = Loopback.freePort();
@@ -155,7 +155,7 @@ class MigrationTests {
 	}
 
 	@Test
-	void warDeploymentShouldBeDiscoverableWithAConfiguredPortAndAskForAPortOtherwise(@TempDir Path directory,
+	void warDeploymentShouldBeDiscoverableIfItsPortIsConfigured(@TempDir Path directory,
 			CapturedOutput output) throws Exception {
 		DiscoveryClient discovery = this.applications.start("caller", Caller.class).getBean(DiscoveryClient.class);
 		int port = Loopback.freePort();
