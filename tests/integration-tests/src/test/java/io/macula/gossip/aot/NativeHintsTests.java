@@ -52,7 +52,7 @@ class NativeHintsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "beam", "bus", "cache", "cloud", "dashboard", "event", "grpc", "hazelcast", "leader" })
-	void everyFeatureShouldHaveGeneratedSources(String feature) {
+	void aotProcessingShouldGenerateSourcesForEveryFeature(String feature) {
 		assertThat(directory.resolve("sources/io/macula/gossip/autoconfigure/" + feature)).isNotEmptyDirectory();
 	}
 
