@@ -85,7 +85,7 @@ class ApplicationClassTests {
 	}
 
 	@Test
-	void whenAHandlerResponseClassHasNoConstructorForJacksonShouldNotWarn(CapturedOutput output) {
+	void handlerResponseThatJacksonCannotInstantiateShouldCauseNoWarning(CapturedOutput output) {
 		try (Cluster cluster = new Cluster()) {
 			ApplicationContext context = cluster.start("orders", ApplicationListenerTests.Plain.class);
 			GossipMessenger messenger = context.getBean(GossipClusterService.class).getMessenger();
@@ -107,7 +107,7 @@ class ApplicationClassTests {
 	}
 
 	@Test
-	void whenASentClassCannotBeDeserializedShouldWarnEvenWithoutOtherInstances(CapturedOutput output) {
+	void sendingAnObjectThatCannotBeDeserializedShouldWarnEvenOnASingleInstance(CapturedOutput output) {
 		try (Cluster cluster = new Cluster()) {
 			ApplicationContext context = cluster.start("orders", ApplicationListenerTests.Plain.class);
 			context.getBean(ClusterEventPublisher.class).publish(Built.builder().count(1).build());

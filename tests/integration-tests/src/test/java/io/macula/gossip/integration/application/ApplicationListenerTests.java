@@ -66,7 +66,7 @@ class ApplicationListenerTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Blocking.class, Throwing.class, StuckMulticaster.class })
-	void whenApplicationListenersBlockOrThrowShouldStillClearTheCacheAfterLosingAnInstance(Class<?> application) {
+	void blockingOrFailingListenersShouldNotPreventCacheClearingWhenAnInstanceIsLost(Class<?> application) {
 		Cache prices = this.cluster.start("orders", application, CACHES).getBean(CacheManager.class).getCache("prices");
 		ApplicationContext other = this.cluster.start("orders", Plain.class, CACHES);
 		prices.put("ACME", 1);
@@ -75,7 +75,7 @@ class ApplicationListenerTests {
 	}
 
 	@Test
-	void blockedListenersShouldEachBeLoggedOnceAndNotDelayDiscoveryUpdates(CapturedOutput output) {
+	void blockedListenerShouldBeReportedOnceInTheLog(CapturedOutput output) {
 		Blocking application = this.cluster.start("orders", Blocking.class).getBean(Blocking.class);
 		this.cluster.start("orders", Plain.class, "spring.main.web-application-type=servlet")
 			.getBean(ClusterEventPublisher.class)

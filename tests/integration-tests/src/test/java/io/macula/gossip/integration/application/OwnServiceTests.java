@@ -53,7 +53,7 @@ class OwnServiceTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "own-messenger=false", "own-messenger=true" })
-	void instanceWithACustomServiceShouldClearItsCacheAndLeadAfterLosingTheLeader(String messenger) {
+	void instanceWithACustomServiceShouldTakeOverWhenTheLeaderIsLost(String messenger) {
 		String leader = "macula.gossip.leader.enabled=true";
 		ApplicationContext other = this.cluster.start("orders", Listening.class, CACHES, leader);
 		Awaitility.await().until(other.getBean(Leadership.class)::isLeader);
@@ -78,7 +78,7 @@ class OwnServiceTests {
 	}
 
 	@Test
-	void whenACustomServiceModifiesItsNodeListInPlaceInstancesShouldStillAgreeOnTheLeader() {
+	void instancesShouldAgreeOnTheLeaderEvenIfACustomServiceMutatesItsNodeList() {
 		String leader = "macula.gossip.leader.enabled=true";
 		ApplicationContext own = this.cluster.start("orders", WithOneList.class, leader);
 		Awaitility.await().until(own.getBean(Leadership.class)::isLeader);

@@ -66,7 +66,7 @@ class ShutdownTests {
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "executor=pool", "spring.task.execution.shutdown.await-termination=true", "executor=simple" })
-	void shutdownShouldLeaveTheClusterOnlyAfterRunningAsyncTasksHaveFinished(String executor) {
+	void shutdownShouldWaitForAsyncTasksBeforeLeavingTheCluster(String executor) {
 		ConfigurableApplicationContext stopping = this.cluster.start("orders", Application.class, CACHES, executor,
 				"spring.task.execution.shutdown.await-termination-period=20s");
 		ApplicationContext other = this.cluster.start("orders", Application.class, CACHES);
@@ -98,7 +98,7 @@ class ShutdownTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "event", "handler", "membership", "leader", "job" })
-	void whenContextIsClosedFromAListenerHandlerOrJobShouldNotInterruptThatThread(String closer) {
+	void shutdownShouldNotInterruptTheThreadThatClosesTheContext(String closer) {
 		ApplicationContext other = this.cluster.start("orders", Application.class);
 		ConfigurableApplicationContext context = this.cluster.start("orders", Closer.class,
 				"macula.gossip.leader.enabled=true", "macula.gossip.interval=300ms");
