@@ -47,7 +47,7 @@ class CacheEvictionTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void clusterEvictionShouldLeaveCacheClassesCacheMetricsAndTheLoadBalancerCacheIntact(boolean direct) {
+	void clusterEvictionShouldNotInterfereWithSpringsCacheInfrastructure(boolean direct) {
 		start("macula.gossip.cache.direct-evictions=" + direct, "macula.gossip.cache.names=*",
 				"spring.cache.cache-names=prices", "spring.cache.caffeine.spec=recordStats", "spring.jmx.enabled=true",
 				"spring.jmx.unique-names=true", "management.endpoints.jmx.exposure.include=caches");
@@ -75,7 +75,7 @@ class CacheEvictionTests {
 	}
 
 	@Test
-	void cacheEntriesShouldSurviveAGracefulStopOfAnInstanceAndEvictionsByOtherApplications() throws Exception {
+	void cacheShouldKeepItsEntriesWhenAnotherApplicationEvictsOrAnInstanceStops() throws Exception {
 		start("macula.gossip.cache.names=prices");
 		ApplicationContext billing = this.cluster.start("billing", Prices.class, "macula.gossip.cache.names=prices");
 		prices(this.here).get("a");

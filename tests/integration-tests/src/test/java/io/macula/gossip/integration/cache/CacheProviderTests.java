@@ -75,7 +75,7 @@ class CacheProviderTests {
 	}
 
 	@Test
-	void cacheOfAnExplicitManagerOrResolverShouldStillReceiveEvictionsAfterGarbageCollection() {
+	void cacheFromACustomManagerOrResolverShouldReceiveEvictionsAfterGarbageCollection() {
 		start(Hidden.class, PRICES);
 		Hidden hidden = this.there.getBean(Hidden.class);
 		UUID managed = hidden.managed("a");
@@ -113,7 +113,7 @@ class CacheProviderTests {
 
 	@Test
 	@Requires(RedisServer.Installed.class)
-	void whenAConfiguredCacheIsInRedisClusterCachesEvictShouldRemoveTheRedisEntry() throws Exception {
+	void explicitEvictionShouldRemoveTheEntryFromARedisCache() throws Exception {
 		try (RedisServer server = new RedisServer(Loopback.freePort())) {
 			ApplicationContext context = this.cluster.start("orders", WithRedis.class, PRICES, "redis=" + server.port(),
 					"local=", "macula.gossip.cache.direct-evictions=true");
@@ -146,7 +146,7 @@ class CacheProviderTests {
 	}
 
 	@Test
-	void whenManagerWrapsTheCacheAnewOnEachCallEvictionShouldScanItsKeysOnlyOnce() {
+	void evictionShouldScanTheKeysOfATransactionAwareCacheOnlyOnce() {
 		start(TransactionAware.class, PRICES);
 		IntStream.range(0, 3000).forEach((call) -> this.there.getBean(Prices.class).get(new Sku(1)));
 		this.here.getBean(Prices.class).evict(new Sku(1));

@@ -49,7 +49,7 @@ class HibernateCacheTests {
 
 	@ParameterizedTest
 	@CsvSource({ "'articles,prices',true", "'articles,prices',false", "*,true", "*,false" })
-	void whenCacheNamesMatchAHibernateRegionShouldReportThatClusterEvictionDoesNotCoverIt(String names,
+	void hibernateCacheRegionShouldBeReportedAsNotCoveredByClusterEviction(String names,
 			boolean springKnowsIt, CapturedOutput output) {
 		GossipEndpoint.ClusterDescriptor described = this.cluster
 			.start("orders", Articles.class, "macula.gossip.cache.names=" + names, "predefined=" + springKnowsIt,

@@ -57,7 +57,7 @@ class TenantCacheTests {
 	}
 
 	@Test
-	void whenManagerPrefixesAConfiguredCacheNameShouldWarnThatClusterEvictionDoesNotCoverIt(CapturedOutput output) {
+	void cacheWithAPrefixedNameShouldBeReportedAsNotCoveredByClusterEviction(CapturedOutput output) {
 		Rates rates = start(Prefixing.class, "rates").getBean(Rates.class);
 		rates.get("EUR");
 		tenant.set("acme");
@@ -66,7 +66,7 @@ class TenantCacheTests {
 	}
 
 	@Test
-	void repeatedCacheCoverageReportsShouldNotCreateMoreAndMorePrefixedCaches(CapturedOutput output) {
+	void repeatedlyCheckingWhichCachesAreCoveredShouldNotKeepCreatingCaches(CapturedOutput output) {
 		ApplicationContext context = start(Prefixing.class, "*");
 		CacheManager manager = context.getBean(CacheManager.class);
 		context.getBean(Rates.class).get("EUR");
