@@ -167,7 +167,7 @@ class BusTests {
 	}
 
 	@Test
-	void whenAutoConfigurationsAreExcludedByTheirFormerNamesShouldBackOff() {
+	void autoConfigurationsShouldBackOffWhenExcludedByTheirFormerNames() {
 		String former = "io.macula.gossip.autoconfigure.event.Gossip";
 		ApplicationContext context = start("orders", "macula.gossip.cache.names=prices",
 				"spring.autoconfigure.exclude=" + former + "BusAutoConfiguration," + former + "CacheAutoConfiguration",

@@ -103,7 +103,7 @@ class StartUpEventTests {
 	}
 
 	@Test
-	void whenCallbacksOnPublishFuturesBlockLaterPublishFuturesShouldStillComplete() {
+	void publishShouldCompleteEvenIfCallbacksOfEarlierCallsAreBlocked() {
 		this.cluster.start("orders", Receiver.class);
 		ClusterEventPublisher events = this.cluster.start("orders", Receiver.class)
 			.getBean(ClusterEventPublisher.class);

@@ -45,7 +45,7 @@ class TransactionalEventTests {
 	}
 
 	@Test
-	void whenEventIsPublishedAfterCommitListenersShouldWriteToTheDatabaseOnEveryInstance(CapturedOutput output) {
+	void listenersShouldBeAbleToWriteToTheDatabaseWhenAnEventIsPublishedAfterCommit(CapturedOutput output) {
 		ApplicationContext sender = start();
 		ApplicationContext other = start();
 		sender.getBean(Orders.class).place("after-commit");
