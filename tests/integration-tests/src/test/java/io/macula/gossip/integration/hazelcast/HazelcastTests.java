@@ -97,7 +97,7 @@ class HazelcastTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void whenHazelcastTcpIpJoinIsAlsoEnabledStartUpErrorShouldNameTheSettingToTurnOff(CapturedOutput output)
+	void startUpErrorShouldSuggestTurningOffHazelcastTcpIpJoin(CapturedOutput output)
 			throws Exception {
 		String file = file("network: { join: { tcp-ip: { enabled: true, member-list: [127.0.0.1] } } }");
 		assertThatThrownBy(() -> this.cluster.start("orders", Application.class, ENABLED, file))
@@ -106,7 +106,7 @@ class HazelcastTests {
 	}
 
 	@Test
-	void whenStartUpFailsAfterHazelcastStartedTheNodeShouldLeaveTheCluster() {
+	void nodeShouldLeaveTheClusterIfStartUpFailsAfterHazelcastHasStarted() {
 		GossipClusterService witness = this.cluster.start("witness", Application.class)
 			.getBean(GossipClusterService.class);
 		assertThatThrownBy(() -> this.cluster.start("orders", Failing.class, ENABLED))
