@@ -45,7 +45,7 @@ class LeaderAbsenceTests {
 	}
 
 	@Test
-	void whenALeadershipGrantedListenerBlocksYieldShouldStillHandOverLeadership(CapturedOutput output) {
+	void yieldShouldHandOverLeadershipEvenIfAListenerIsBlocked(CapturedOutput output) {
 		ApplicationContext first = this.cluster.start("orders", Looping.class, LEADER);
 		Awaitility.await().until(first.getBean(Leadership.class)::isLeader);
 		Leadership second = this.cluster.start("orders", Plain.class, LEADER).getBean(Leadership.class);

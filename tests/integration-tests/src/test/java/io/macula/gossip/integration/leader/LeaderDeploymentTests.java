@@ -105,7 +105,7 @@ class LeaderDeploymentTests {
 	}
 
 	@Test
-	void whenAJobBeanWasRefreshedNewLeaderShouldRunTheSkippedJobOnTheLatestBean() {
+	void newLeaderShouldRunASkippedJobOnTheLatestInstanceOfARefreshedBean() {
 		ConfigurableApplicationContext first = start(RefreshedJob.class, "first");
 		Awaitility.await().until(() -> runs.size() == 1);
 		ApplicationContext second = start(RefreshedJob.class, "second");
@@ -127,7 +127,7 @@ class LeaderDeploymentTests {
 	}
 
 	@Test
-	void whenSchedulerHasOneThreadShouldSkipAScheduledRunThatFallsDueDuringACatchUpRun() {
+	void scheduledRunShouldBeSkippedWhileTheJobIsAlreadyRunningToCatchUp() {
 		ApplicationContext context = start(DelayedJob.class, "only");
 		Awaitility.await().until(() -> runs.size() == 1);
 		double skipped = skipped(context);

@@ -39,7 +39,7 @@ class LeaderIntegrationTests {
 	}
 
 	@Test
-	void whenInstancesRestartCrashOrFreezeJobShouldRunOnOnlyOneInstanceAtATime() throws Exception {
+	void jobShouldRunOnOneInstanceAtATimeDespiteRestartsCrashesAndFreezes() throws Exception {
 		Instance first = this.cluster.launch(LEADER);
 		awaitJob(first);
 		Instance second = follower(first);

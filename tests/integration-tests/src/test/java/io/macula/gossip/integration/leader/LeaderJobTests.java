@@ -94,7 +94,7 @@ class LeaderJobTests {
 	}
 
 	@Test
-	void whenOldestInstanceCannotReachItsMinimumNodesShouldElectANewerInstance() {
+	void newerInstanceShouldLeadIfTheOldestInstanceRequiresMoreNodesThanExist() {
 		ApplicationContext laptop = this.cluster.start("orders", Jobs.class, LEADER,
 				"macula.gossip.leader.minimum-nodes=1000", "macula.gossip.interval=100ms");
 		awaitRuns(laptop, "construct");
@@ -102,7 +102,7 @@ class LeaderJobTests {
 	}
 
 	@Test
-	void whenTheOnlyOtherNodeHasLeftIsConnectingShouldReturnFalse() {
+	void isConnectingShouldReturnFalseAfterTheOnlyOtherNodeHasLeft() {
 		GossipClusterService service = this.cluster.start("orders", Jobs.class, LEADER)
 			.getBean(GossipClusterService.class);
 		this.cluster.start("orders", Jobs.class, LEADER).close();

@@ -25,7 +25,7 @@ class LeaderProcessIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "yield-and-exit", "exit-in-job" })
-	void whenAListenerOrJobCallsSystemExitShutdownShouldNotWaitForTheCallingThread(String command) throws Exception {
+	void shutdownShouldNotWaitForAListenerOrJobThatCalledSystemExit(String command) throws Exception {
 		try (Cluster cluster = new Cluster()) {
 			Instance first = cluster.launch(LEADER);
 			first.awaitAnswer("leader", first.name());
@@ -41,7 +41,7 @@ class LeaderProcessIntegrationTests {
 	}
 
 	@Test
-	void whenLeaderRestartsWithTheSameNameFollowerShouldWarnThatItSkippedTheNodeDownListener() throws Exception {
+	void followerShouldSkipItsNodeDownListenerAndWarnIfTheLeaderRestartsWithTheSameName() throws Exception {
 		String[] settings = { LEADER, "macula.gossip.leader.minimum-nodes=2",
 				"macula.gossip.node-name=orders-0@127.0.0.1" };
 		try (Cluster cluster = new Cluster()) {

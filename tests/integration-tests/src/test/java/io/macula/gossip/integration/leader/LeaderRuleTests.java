@@ -75,7 +75,7 @@ class LeaderRuleTests {
 	}
 
 	@Test
-	void whenOldVersionLeadsDuringADeploymentNewVersionShouldStillRunItsStartUpTasksLater(CapturedOutput output) {
+	void newVersionShouldRunItsStartUpTasksAfterTakingOverFromTheOldVersion(CapturedOutput output) {
 		ConfigurableApplicationContext first = start(Migration.class, "v1");
 		ConfigurableApplicationContext second = start(Migration.class, "v1");
 		start(Migration.class, "v2", "cron=* * * * * *");
@@ -163,7 +163,7 @@ class LeaderRuleTests {
 	}
 
 	@Test
-	void whenMulticasterIsAsynchronousHandoverShouldStillWaitForTheLeadershipRevokedListener(CapturedOutput output) {
+	void handoverShouldWaitForAnAsynchronousListenerOfLeadershipRevokedEvent(CapturedOutput output) {
 		ApplicationContext first = start(AsynchronousEvents.class, "first", "cron=* * * * * *");
 		Leadership second = start(AsynchronousEvents.class, "second", "cron=* * * * * *").getBean(Leadership.class);
 		first.getBean(Leadership.class).yield();

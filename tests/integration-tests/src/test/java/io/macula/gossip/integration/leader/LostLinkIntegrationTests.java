@@ -94,7 +94,7 @@ class LostLinkIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "macula", "libcluster" })
-	void whenClusterHasNoSecretFollowerShouldTakeOverAfterALeaderCrashButNotAfterALinkReset(String protocol)
+	void followerInAnOpenClusterShouldTakeOverAfterALeaderCrashButNotAfterALinkReset(String protocol)
 			throws Exception {
 		String[] open = { LEADER, DEBUG, "macula.gossip.trust-open-cluster=true",
 				"macula.gossip.protocol=" + protocol };
@@ -106,7 +106,7 @@ class LostLinkIntegrationTests {
 	}
 
 	@Test
-	void whenOnlyTheLeaderHasASecretFollowerShouldStillTakeOverImmediatelyAfterALeaderCrash() throws Exception {
+	void followerWithoutASecretShouldTakeOverImmediatelyWhenALeaderWithASecretCrashes() throws Exception {
 		Instance leader = this.cluster.launch(this.lan, 1, LEADER, "macula.gossip.distribution.accepted-cookies=macula",
 				"macula.gossip.trust-open-cluster=true");
 		leader.awaitAnswer("leader", leader.name());
@@ -141,7 +141,7 @@ class LostLinkIntegrationTests {
 	}
 
 	@Test
-	void whenLeaderStopsAndMinimumNodesIsTwoSuccessorShouldBecomeLeaderExactlyOnce() throws Exception {
+	void successorShouldBecomeLeaderExactlyOnceWhenMinimumNodesIsTwo() throws Exception {
 		String[] settings = { LEADER, DEBUG, "macula.gossip.leader.minimum-nodes=2" };
 		List<Instance> hosts = new ArrayList<>();
 		for (int host = 1; host <= 3; host++) {

@@ -83,7 +83,7 @@ class QuartzRecipeTests {
 	}
 
 	@Test
-	void whenQuartzJobStoreIsInMemoryFollowerShouldPauseAndResumeTheJobThroughAClusterEvent()
+	void followerShouldPauseAndResumeAnInMemoryQuartzJobByPublishingAnEvent()
 			throws SchedulerException {
 		ApplicationContext leader = startInMemory("first");
 		ApplicationContext follower = startInMemory("second");
