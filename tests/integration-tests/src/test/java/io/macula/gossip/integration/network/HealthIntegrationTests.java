@@ -23,7 +23,7 @@ class HealthIntegrationTests {
 	@ParameterizedTest
 	@CsvSource({ "input,'',do not loop back,do not loop back,DOWN",
 			"output,10.77.0.2,cannot be sent,Announcing on,UP" })
-	void whenAFirewallDropsMulticastHealthShouldStayUpIfLinkedOrPeersAreConfigured(String hook, String peers,
+	void healthOfAConnectedNodeShouldStayUpWhenAFirewallDropsMulticast(String hook, String peers,
 			String problem, String warning, String alone) throws Exception {
 		try (Lan lan = new Lan(2); Cluster cluster = new Cluster()) {
 			Instance filtered = cluster.launch(lan, 1, "macula.gossip.peers=" + peers);

@@ -40,7 +40,7 @@ class InterfaceSettingsIntegrationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "ttl=0, ttl=1", "interfaces=lo, peers=10.77.0.1" })
-	void hostWithTheSecretShouldJoinDespiteZeroTtlOrALoopbackOnlyInterfaceSetting(String here, String there) {
+	void zeroTtlOrLoopbackInterfaceShouldNotPreventAnotherHostFromJoining(String here, String there) {
 		try (Lan lan = new Lan(2); Cluster cluster = new Cluster()) {
 			cluster.launch(lan, 2, "macula.gossip." + there);
 			cluster.launch(lan, 1, "macula.gossip." + here).awaitAnswer("members", 2);

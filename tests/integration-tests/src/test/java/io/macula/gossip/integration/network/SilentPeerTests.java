@@ -98,7 +98,7 @@ class SilentPeerTests {
 	}
 
 	@Test
-	void warningAboutUnresponsivePeersShouldBeLoggedOnceAndDelayedOnKubernetes(CapturedOutput output) {
+	void warningAboutUnresponsivePeersShouldBeDelayedOnKubernetes(CapturedOutput output) {
 		ApplicationContext pod = start(this.first, "spring.main.cloud-platform=kubernetes", "HOSTNAME=orders-0",
 				"spring.main.web-application-type=servlet", "management.endpoints.web.exposure.include=*");
 		start(this.second);
