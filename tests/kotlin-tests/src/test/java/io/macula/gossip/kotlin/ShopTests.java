@@ -148,7 +148,7 @@ class ShopTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true", "false" })
-	void nextLeaderShouldNotStartAReactiveJobUntilItCompletesOnThePreviousLeader(boolean suspendEndsLast) {
+	void nextLeaderShouldNotStartAReactiveJobThatIsStillRunningOnThePreviousLeader(boolean suspendEndsLast) {
 		Jobs jobs = jobs(this.here);
 		Awaitility.await().until(() -> jobs.getTicks().get() > 2);
 		(suspendEndsLast ? jobs.getMonoMayEnd() : jobs.getSuspendMayEnd()).complete(true);
