@@ -102,7 +102,7 @@ class GrpcTests {
 	}
 
 	@Test
-	void callsShouldFailWithTheServiceNameUntilAnInstanceIsReady() {
+	void callShouldFailWithAnErrorThatNamesTheServiceIfNoInstanceIsReady() {
 		Client client = this.instances.start("caller", Client.class, NO_WEB).getBean(Client.class);
 		assertThat(client.call()).contains("UNAVAILABLE", "orders");
 		Rotation rotation = server("a").getBean(Rotation.class);
@@ -116,7 +116,7 @@ class GrpcTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void whenTheOnlyServerIsUnavailableChannelBackOffShouldSpaceOutTheWarnings(CapturedOutput output) {
+	void clientShouldBackOffBetweenLookUpsWhileTheOnlyServerIsUnavailable(CapturedOutput output) {
 		ConfigurableApplicationContext server = server("a");
 		ConfigurableApplicationContext caller = this.instances.start("caller", Client.class, NO_WEB);
 		Awaitility.await().until(() -> !caller.getBean(GossipClusterService.class).isJoining());
@@ -139,7 +139,7 @@ class GrpcTests {
 	}
 
 	@Test
-	void whenThePropertiesAreReboundShouldPublishTheHostThatTheServerStartedWith() {
+	void changingTheHostPropertyAfterStartUpShouldNotChangeThePublishedHost() {
 		ConfigurableApplicationContext server = server("a");
 		GossipClusterService cluster = server.getBean(GossipClusterService.class);
 		Map<String, String> started = cluster.getMetadata();
