@@ -99,7 +99,7 @@ class ContainerNetworksIntegrationTests {
 				otherName + " is up");
 		String rightName = this.onRight.nodeName();
 		assertThat(this.onBoth.seenOf(rightName))
-			.as("a node that changes its name closes and reopens even the links on its remaining network")
+			.as("a node reconnects to the other nodes after it changes its name")
 			.containsExactly(rightName + " is down: STOPPED", rightName + " is up");
 		for (SampleContainer other : List.of(this.onLeft, this.alsoOnBoth)) {
 			String linkedOverLeft = other.nodeName();

@@ -113,7 +113,7 @@ class DashboardTests {
 	}
 
 	@Test
-	void whenAFilteredListOfHundredsOfNodesUpdatesShouldKeepTheKeyboardFocus() {
+	void filteredNodeListShouldKeepTheKeyboardFocusWhenANodeJoins() {
 		GossipTestNetwork network = new GossipTestNetwork();
 		try (ConfigurableApplicationContext page = new SpringApplicationBuilder(SampleApplication.class)
 			.initializers((context) -> context.getBeanFactory().registerSingleton("network", network))

@@ -105,7 +105,7 @@ class GrafanaDashboardTests {
 	}
 
 	@Test
-	void onlyTheDeprecatedJobTagShouldCollideWithAPrometheusLabel() {
+	void meterTagsShouldNotCollideWithPrometheusLabelsExceptForTheDeprecatedJobTag() {
 		assertThat(this.served).allSatisfy((meter, labels) -> assertThat(labels.keySet()).filteredOn(SCRAPED::contains)
 			.as(meter)
 			.isSubsetOf(meter.equals("macula_gossip_leader_runs_total") ? Set.of("job") : Set.of()));

@@ -52,7 +52,7 @@ class GuideTests {
 	private Path application;
 
 	@Test
-	void guideApplicationShouldCallANodeWithTheSameSecretAndRejectANodeWithoutIt() throws Exception {
+	void applicationFromTheGuideShouldConnectOnlyToNodesWithTheSameSecret() throws Exception {
 		write();
 		compile("src/main/java", "src/test/java");
 		String port = String.valueOf(Loopback.freePort());

@@ -41,7 +41,7 @@ class PageTests {
 	}
 
 	@Test
-	void whenTwoInstancesRunShouldShowMembersCallsNotesAndTheLeader() {
+	void samplePageShouldShowTheActivityOfBothInstances() {
 		ConfigurableApplicationContext first = this.nodes.start("first", 0);
 		this.browser.resize(320, 640);
 		this.browser.open(LinkedNodes.address(first));
