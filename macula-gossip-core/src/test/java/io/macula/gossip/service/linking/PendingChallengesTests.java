@@ -46,7 +46,7 @@ class PendingChallengesTests extends ChallengesFixture {
 		Received challenge = this.receivedChallenges.remove();
 		assertThat(challenge.arrival()).isEqualTo(Arrival.UNICAST);
 		assertThat(((Decoded.Challenge) challenge.decoded()).key())
-			.as("the challenge that is retried at the gossip port is signed with the second configured key")
+			.as("the retried challenge is signed with the second key")
 			.isEqualTo(1);
 	}
 
@@ -78,7 +78,7 @@ class PendingChallengesTests extends ChallengesFixture {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 7, 8, 9 })
-	void whenNodeDoesNotRespondShouldTryEveryKeyAtTheSourceAddressGossipPortAndMulticastGroup(int keys)
+	void unansweredChallengeShouldBeRetriedWithEveryKeyOnEveryRoute(int keys)
 			throws Exception {
 		InetSocketAddress announcing = announce();
 		PendingChallenges challenges = challengesWithTestClock(KEYS.subList(0, keys), Duration.ofMillis(100));

@@ -75,7 +75,7 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void whenReceivingThreadIsStalledChallengesShouldNeitherBeRetriedNorTimeOut() {
+	void challengesShouldNotBeRetriedOrTimeOutWhileTheReceivingThreadIsStalled() {
 		challengeNodes(39);
 		for (int i = 0; i < 5; i++) {
 			advance(ATTEMPT_TIMEOUT);
@@ -85,7 +85,7 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void whenSeveralRetriesAreDueShouldSendOneRetryPerWakeUpOfTheReceivingThread() {
+	void receivingThreadShouldSendOnlyOneRetryEachTimeItWakesUp() {
 		List<Decoded.Challenge> first = challengeNodes(39);
 		advance(ATTEMPT_TIMEOUT);
 		assertThat(roundsWhileWoken()).isEqualTo(39);
@@ -136,7 +136,7 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void whenReceivingThreadCannotKeepUpWithRetriesShouldStillRetrySomeChallengesByMulticast() {
+	void multicastRetriesShouldStillBeSentWhenTheReceivingThreadIsOverloaded() {
 		challengeNodes(39);
 		while (this.now < LIFETIME.toNanos()) {
 			advance(ATTEMPT_TIMEOUT);

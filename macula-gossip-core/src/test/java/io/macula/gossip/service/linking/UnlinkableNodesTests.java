@@ -42,7 +42,7 @@ class UnlinkableNodesTests {
 	private long announcedAt;
 
 	@Test
-	void whenAuthenticatedNodeKeepsFailingToLinkShouldKeepOneWarningWithTheLatestReason() {
+	void repeatedLinkFailuresShouldProduceOneWarningWithTheLatestReason() {
 		this.nodes.dialled(NODE);
 		advance(45, "timed out", true);
 		advance(100, "TCP port 4711: refused", true);
@@ -53,7 +53,7 @@ class UnlinkableNodesTests {
 	}
 
 	@Test
-	void whenANodeHasCrashedAndThenStartsSlowlyShouldLogNothing() {
+	void slowRestartOfACrashedNodeShouldNotBeLoggedAsALinkFailure() {
 		advance(100, "timed out", false);
 		advance(15, "timed out", true);
 		then(this.logger).shouldHaveNoInteractions();
@@ -78,7 +78,7 @@ class UnlinkableNodesTests {
 	}
 
 	@Test
-	void whenManyNodesFailToLinkShouldRateLimitTheLogSeparatelyForEachKindOfFailure() {
+	void eachKindOfLinkFailureShouldHaveItsOwnLogRateLimit() {
 		for (int i = 0; i < 300; i++) {
 			this.names.add(NodeName.of("forged-" + i + "@10.0.0.2"));
 			advance(1, "timed out", true);
