@@ -40,7 +40,7 @@ class LoopTicksTests {
 	 * normal shutdown. Those rejections must not be reported as errors.
 	 */
 	@Test
-	void whenSchedulerRejectsTicksBrieflyShouldReportNothing() {
+	void whenSchedulerRejectsTasksBrieflyShouldReportNoError() {
 		rejectTasks();
 		requestTick();
 		requestTick();
@@ -48,7 +48,7 @@ class LoopTicksTests {
 	}
 
 	@Test
-	void whenSchedulerRejectsTicksForAWholeIntervalShouldReportTheRejection() {
+	void whenSchedulerRejectsTasksForAWholeIntervalShouldReportAnError() {
 		rejectTasks();
 		requestTick();
 		this.now = INTERVAL.toNanos();
@@ -57,7 +57,7 @@ class LoopTicksTests {
 	}
 
 	@Test
-	void whenSchedulerAcceptsATickBetweenTwoRejectionsShouldReportNothing() {
+	void whenSchedulerAcceptsATaskBetweenTwoRejectionsShouldReportNoError() {
 		rejectTasks();
 		requestTick();
 		acceptTasks();
