@@ -31,7 +31,7 @@ class LearnedPeersTests {
 	}
 
 	@Test
-	void learnedPeerShouldBeKeptAsLongAsALinkedNodeListsIt() {
+	void peerShouldBeKeptAsLongAsAConnectedNodeReportsIt() {
 		this.peers.reported(SEED, List.of(member(2)), 0);
 		this.peers.review(List.of(), Set.of(SEED), 60 * MINUTE);
 		assertThat(targets(60 * MINUTE)).containsExactly(member(2).address());
@@ -41,7 +41,7 @@ class LearnedPeersTests {
 	}
 
 	@Test
-	void whenMemberBecomesUnreachableShouldAnnounceToItLessOftenForADay() {
+	void unreachableMemberShouldBeContactedLessOftenAndForgottenAfterADay() {
 		markUnreachable(member(2));
 		this.peers.review(List.of(), Set.of(), 10 * MINUTE);
 		assertThat(IntStream.range(0, 2 * LearnedPeers.SLOW_ROUNDS).map((round) -> targets(10 * MINUTE).size()).sum())
@@ -51,7 +51,7 @@ class LearnedPeersTests {
 	}
 
 	@Test
-	void whenAnotherNodeTakesAnUnreachableMembersAddressShouldForgetTheMember() {
+	void unreachableMemberShouldBeForgottenWhenAnotherNodeTakesItsAddress() {
 		markUnreachable(member(2));
 		MemberAddress successor = new MemberAddress(NodeName.of("next@10.0.0.2"), member(2).address(), 0);
 		this.peers.review(List.of(successor), Set.of(), MINUTE);
@@ -66,7 +66,7 @@ class LearnedPeersTests {
 	}
 
 	@Test
-	void whenMemberAlreadyGetsAUnicastReplyShouldOmitItFromTheNextAnnouncementOnly() {
+	void whenMemberGetsAUnicastReplyShouldSkipOneAnnouncementToIt() {
 		this.peers.review(List.of(member(2)), Set.of(), 0);
 		this.peers.unicastReceived(member(2).node());
 		assertThat(targets(0)).isEmpty();
@@ -89,7 +89,7 @@ class LearnedPeersTests {
 	}
 
 	@Test
-	void whenNodeOfAnotherEnvironmentReusesAnUnreachableMembersAddressShouldForgetTheAddress() {
+	void whenAddressIsReusedByAnotherClusterShouldForgetIt() {
 		LearnedPeers peers = new LearnedPeers(10, Duration.ofSeconds(30));
 		InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 45892);
 		MemberAddress vanished = new MemberAddress(NodeName.of("production@host"), address, 0);

@@ -70,7 +70,7 @@ class PeerSourceTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenSourceReturnsAnInvalidHostErrorShouldNameTheHostAndTheSource() {
+	void errorForAnInvalidHostShouldNameTheHostAndItsSource() {
 		Peers sourced = create(10, named("hosts.txt", () -> List.of("10.0.0.1", "no host")));
 		sourced.refresh();
 		assertThat(sourced.targets(0)).containsExactly(at("10.0.0.1", 45892));
@@ -90,7 +90,7 @@ class PeerSourceTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenSourceReturnsNullShouldExplainWhatToReturn() {
+	void errorForASourceThatReturnsNullShouldExplainWhatToReturn() {
 		List<Collection<String>> supplied = new ArrayList<>(List.of(List.of("10.0.0.1")));
 		supplied.add(null);
 		supplied.add(Arrays.asList("10.0.0.2", null));
@@ -128,7 +128,7 @@ class PeerSourceTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenSourceIsALambdaItsNameShouldContainTheEnclosingClassName() {
+	void nameOfALambdaSourceShouldContainTheEnclosingClassName() {
 		GossipPeerSource source = () -> List.of();
 		assertThat(source.getName()).isEqualTo("a lambda of PeerSourceTests");
 	}

@@ -24,7 +24,7 @@ class PeersTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void resolvedCallbackShouldRunWhenAPeerFirstResolvesButNotWhenItsAddressChanges() {
+	void callbackShouldRunOnlyTheFirstTimeAPeerNameResolves() {
 		this.peers.refresh();
 		int before = this.resolved.get();
 		this.names.put("gossip", List.of("10.0.0.1"));
@@ -64,7 +64,7 @@ class PeersTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenPeerNameDoesNotResolveInKubernetesShouldAdviseCheckingTheServiceNamespaceAndSelector() {
+	void errorForAnUnresolvedKubernetesServiceShouldSuggestCheckingNamespaceAndSelector() {
 		this.peers.setLocalNode((peer) -> false, true);
 		this.peers.refresh();
 		assertThat(this.peers.list().get(0).lastError()).contains("namespace", "selector").doesNotContain("hosts file");
@@ -75,7 +75,7 @@ class PeersTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenLastPodOfAServiceIsDeletedShouldNotSuggestAWrongSelector() {
+	void errorForServiceWithoutPodsShouldNotBlameTheLabelSelector() {
 		this.peers.setLocalNode((peer) -> false, true);
 		this.names.put("gossip", List.of("10.0.0.1"));
 		this.peers.refresh();
@@ -86,7 +86,7 @@ class PeersTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenResolvedPeersIncludeThisNodeShouldConsiderTheDnsResultUpToDate() {
+	void dnsResultShouldCountAsUpToDateOnceItIncludesTheLocalNode() {
 		this.peers.setLocalNode(at("10.0.0.1", 45892)::equals, true);
 		this.peers.refresh();
 		assertThat(this.peers.mayBeOutdated()).isTrue();

@@ -37,7 +37,7 @@ class UnicastReplyTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenConfiguredPeerHostAnnouncesFromADifferentPortShouldAlsoReplyToThatPort() {
+	void whenPeerSendsFromAnUnexpectedPortShouldAlsoReplyToThatPort() {
 		this.peers.refresh();
 		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 0);
 		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));
@@ -60,7 +60,7 @@ class UnicastReplyTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenTwoNodesAreEachOthersPeersEachShouldUsuallySendOneAnnouncementPerInterval() {
+	void twoNodesThatListEachOtherAsPeersShouldRarelySendExtraReplies() {
 		Peers one = create(10, "10.0.0.2:7");
 		Peers other = create(10, "10.0.0.1:7");
 		List<Integer> sent = new ArrayList<>();
@@ -69,11 +69,11 @@ class UnicastReplyTests extends AbstractPeersTests {
 					+ exchange(other, "10.0.0.2", one, "10.0.0.1", second * SECOND));
 		}
 		assertThat(sent.subList(0, 2))
-			.as("the nodes send replies in addition to their announcements until each knows that its announcements arrive")
+			.as("at first, the nodes send extra replies as well as announcements")
 			.contains(3);
 		assertThat(sent.subList(3, 50)).containsOnly(2);
 		assertThat(sent.subList(50, 100))
-			.as("the nodes occasionally send a reply in addition to their announcements, to confirm that they are still reachable")
+			.as("later, the nodes send an occasional extra reply to confirm that they are reachable")
 			.contains(3)
 			.allMatch((count) -> count <= 4);
 		assertThat(sent.stream().filter((count) -> count > 2)).hasSizeLessThan(8);
@@ -99,7 +99,7 @@ class UnicastReplyTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenSecondNodeTakesOverAPeersPortShouldResumeRepliesToTheFirstNode() {
+	void whenNodeLosesTheSharedUdpPortShouldSendRepliesToItDirectly() {
 		this.peers.refresh();
 		this.peers.answered(node(50000), at("10.0.0.9", 50000), 0);
 		this.peers.answered(node(50001), at("10.0.0.9", 50001), SECOND);
@@ -107,7 +107,7 @@ class UnicastReplyTests extends AbstractPeersTests {
 		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));
 		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 9 * SECOND);
 		assertThat(this.peers.targets(0))
-			.as("replies to the first node stop once the second node, which took over the peer's port, has stopped sending")
+			.as("direct replies stop once only one node on the peer's host is still sending")
 			.containsExactly(at("10.0.0.9", 7));
 	}
 
