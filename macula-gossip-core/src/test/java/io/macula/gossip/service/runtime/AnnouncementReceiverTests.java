@@ -105,7 +105,7 @@ class AnnouncementReceiverTests {
 	}
 
 	@Test
-	void whenOwnAnnouncementFromBeforeARenameArrivesShouldNotDiscoverANode() {
+	void renamedNodeShouldIgnoreItsOwnEarlierAnnouncements() {
 		receive(this.format.announcement(FORMER_SELF), BY_INTERFACE);
 		receive(this.format.announcement(FORMER_SELF), Origin.OWN);
 		assertThat(members()).isEmpty();
@@ -113,14 +113,14 @@ class AnnouncementReceiverTests {
 	}
 
 	@Test
-	void ownLeaveMessageFromBeforeARenameShouldNotCountAsRefused() {
+	void renamedNodeShouldRecognizeItsOwnEarlierLeaveMessage() {
 		receive(this.format.leave(FORMER_SELF, 0), Origin.OWN);
 		assertThat(count(AnnouncementResult.OWN)).isOne();
 		assertThat(this.refusals.list()).isEmpty();
 	}
 
 	@Test
-	void whenAnotherNodeAnnouncesOurNameShouldCountAConflictButReportNoProblem() {
+	void whenAnotherNodeAnnouncesTheLocalNodeNameShouldOnlyRecordAConflict() {
 		receive(this.format.announcement(SELF), Origin.OTHER);
 		receive(this.format.leave(SELF, System.currentTimeMillis()), Origin.OTHER);
 		assertThat(count(AnnouncementResult.CONFLICT)).isEqualTo(2);

@@ -44,7 +44,7 @@ class LocalNodeNameTests {
 	}
 
 	@Test
-	void whenThereIsNoInterfaceShouldUseALoopbackName() {
+	void whenThereIsNoInterfaceShouldNameTheNodeAfterTheLoopbackAddress() {
 		assertThat(acquireName().host()).isEqualTo("127.0.0.1");
 		LocalNodeName ipv6 = new LocalNodeName(TestSettings.of("ff15::251", null));
 		assertThat(ipv6.acquire(network(Set.of())).host()).isEqualTo("0:0:0:0:0:0:0:1");
@@ -93,13 +93,13 @@ class LocalNodeNameTests {
 	}
 
 	@Test
-	void whenNetworkAddressAppearsShouldReplaceTheLoopbackName() {
+	void nodeNamedAfterLoopbackShouldBeRenamedWhenANetworkAddressAppears() {
 		acquireName(LO);
 		assertThat(outdated(0, ETH0)).isTrue();
 	}
 
 	@Test
-	void whenExistingAddressBecomesUsableShouldReplaceTheLoopbackName() {
+	void nodeNamedAfterLoopbackShouldBeRenamedWhenAnInterfaceBecomesUsable() {
 		this.name.acquire(network(addresses(ETH0)));
 		assertThat(this.name.isOutdated(network(addresses(ETH0), ETH0), 0)).isTrue();
 	}
@@ -123,7 +123,7 @@ class LocalNodeNameTests {
 	}
 
 	@Test
-	void whenOnlyAPreviouslyUnusedInterfaceRemainsShouldRenameTheNodeAfterAGracePeriod() {
+	void whenOnlyASecondaryInterfaceRemainsShouldRenameTheNodeAfterAGracePeriod() {
 		acquireName(ETH0);
 		assertThat(this.name.isOutdated(network(addresses(ETH0, ETH1), ETH0), 0)).isFalse();
 		assertThat(outdated(1, ETH1)).isFalse();

@@ -41,7 +41,7 @@ class NetworkMonitorTests {
 	}
 
 	@Test
-	void whenNetworkIsStableShouldNotPollBeforeTheIntervalUnlessWokenUp() throws Exception {
+	void whenNetworkIsStableShouldPollEarlyOnlyOnRequest() throws Exception {
 		this.monitor.start();
 		for (int i = 0; i < 3; i++) {
 			this.monitor.wakeUp();
@@ -95,7 +95,7 @@ class NetworkMonitorTests {
 		this.monitor.close();
 		this.polls.drainPermits();
 		assertThat(this.polls.tryAcquire(2, 1, TimeUnit.SECONDS))
-			.as("at most one poll, already in progress, runs after close()")
+			.as("at most one more poll runs after close()")
 			.isFalse();
 	}
 

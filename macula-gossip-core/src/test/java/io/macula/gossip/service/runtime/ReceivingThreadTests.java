@@ -65,7 +65,7 @@ class ReceivingThreadTests {
 	}
 
 	@Test
-	void whenReportingAReceiveFailureThrowsShouldKeepReceiving() throws Exception {
+	void whenErrorReportingFailsShouldKeepReceiving() throws Exception {
 		willThrow(new OutOfMemoryError()).given(this.receiver).receiveFailed(any());
 		given(this.channel.receive(any(), any(), any())).willAnswer((invocation) -> {
 			if (this.rounds.incrementAndGet() == 1) {
