@@ -47,7 +47,7 @@ class SimulatedClusterPropertyTests {
 	private static final int FAULTY_NODES = 4;
 
 	@Property(tries = 200, shrinking = ShrinkingMode.OFF)
-	void whenFaultsEndAllRunningNodesShouldSeeEachOtherAsUp(@ForAll long seed, @ForAll ConnectionMode mode) {
+	void allRunningNodesShouldSeeEachOtherAsUpAfterTheFaultsEnd(@ForAll long seed, @ForAll ConnectionMode mode) {
 		int size = size(seed);
 		ClusterSimulation cluster = new ClusterSimulation(size, mode, 2 * size, seed,
 				(at, observer, subject, reason) -> assertThat(subject < size || mode == ConnectionMode.HEARTBEAT)
@@ -164,7 +164,7 @@ class SimulatedClusterPropertyTests {
 	}
 
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)
-	void whenNodeIsKilledAndRestartedEachPeerShouldReportItDownOnceAndThenUp(@ForAll long seed) {
+	void restartedNodeShouldBeReportedDownOnceAndThenUp(@ForAll long seed) {
 		ClusterSimulation cluster = convergedCluster(seed, ConnectionMode.DISTRIBUTION);
 		int restarted = new Chaos(cluster, seed).randomNode();
 		cluster.kill(restarted);
@@ -176,7 +176,7 @@ class SimulatedClusterPropertyTests {
 	}
 
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)
-	void whenNodePausesForThreeSecondsAndAnnouncementsAreLostShouldMarkNoNodeDown(@ForAll long seed) {
+	void threeSecondPauseWithPacketLossShouldNotMarkANodeDown(@ForAll long seed) {
 		ClusterSimulation cluster = convergedCluster(seed, ConnectionMode.DISTRIBUTION);
 		cluster.network().delay(1, 10);
 		cluster.network().announcementLoss(0.3);
@@ -187,7 +187,7 @@ class SimulatedClusterPropertyTests {
 	}
 
 	@Property(tries = 50, shrinking = ShrinkingMode.OFF)
-	void whenLongOutageEndsShouldRelinkWithinLongestBackOff(@ForAll long seed) {
+	void nodesShouldReconnectWithinTheMaximumBackOffAfterALongOutage(@ForAll long seed) {
 		ClusterSimulation cluster = convergedCluster(seed, ConnectionMode.DISTRIBUTION);
 		SplittableRandom random = new SplittableRandom(seed);
 		cluster.network().cut(0, 1);
@@ -201,7 +201,7 @@ class SimulatedClusterPropertyTests {
 	}
 
 	@Property(tries = 50, shrinking = ShrinkingMode.OFF)
-	void whenFakeAnnouncementsHaveFilledTheTableShouldStillAdmitRealNodes(@ForAll long seed,
+	void realNodesShouldStillJoinAfterAFloodOfFakeAnnouncements(@ForAll long seed,
 			@ForAll ConnectionMode mode) {
 		int size = size(seed);
 		ClusterSimulation cluster = new ClusterSimulation(size, mode, size - 1, seed,
