@@ -209,7 +209,7 @@ final class SoakScenario implements AutoCloseable {
 		else {
 			this.lateDueToStalls += late.size();
 			assertThat(unexcused)
-				.as("membership events that missed their time limit after '%s' (the last event took %d ms; the limit is %d ms)",
+				.as("late membership events after '%s' (the last one took %d ms; the limit is %d ms)",
 						change, last, limit - since)
 				.isEmpty();
 		}

@@ -96,7 +96,7 @@ class SoakTests {
 	}
 
 	@Test
-	void whenRandomFaultsAreInjectedMembershipShouldConvergeWithinTheTimeLimit() throws Exception {
+	void membershipShouldConvergeInTimeAfterRandomFaults() throws Exception {
 		this.scenario = new SoakScenario(HOSTS, NODES_EACH);
 		// Warm up, so that one-time allocations are not measured
 		kill(true);
