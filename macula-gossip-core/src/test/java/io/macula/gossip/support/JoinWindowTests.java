@@ -14,23 +14,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 class JoinWindowTests {
 
 	@Test
-	void whenNoNodeIsConnectingJoinWindowShouldCloseAfterTwoIntervals() {
+	void joinWindowShouldCloseAfterTwoIntervalsIfNoNodeIsConnecting() {
 		assertThat(closesAt(0, 0)).isEqualTo(2);
 	}
 
 	@Test
-	void whileNodesAreConnectingJoinWindowShouldStayOpenForAtMostEightIntervals() {
+	void connectingNodesShouldKeepTheJoinWindowOpenForAtMostEightIntervals() {
 		assertThat(closesAt(0, 5)).isEqualTo(5);
 		assertThat(closesAt(0, 100)).isEqualTo(8);
 	}
 
 	@Test
-	void whenPeersRespondLateJoinWindowShouldStayOpenForTwoMoreIntervals() {
+	void lateResponseFromAPeerShouldKeepTheJoinWindowOpenForTwoMoreIntervals() {
 		assertThat(closesAt(31, 0)).isEqualTo(32);
 	}
 
 	@Test
-	void whenPeersNeverRespondJoinWindowShouldCloseAfterThePeerTimeout() {
+	void joinWindowShouldTimeOutIfPeersNeverRespond() {
 		assertThat(closesAt(1000, 0)).isEqualTo(61);
 	}
 
