@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class GrpcOnSpringBoot3Tests {
 
 	@Test
-	void whenGrpcServerRunsInTheServletContainerClientShouldDiscoverItsPort(@Autowired GrpcChannelFactory channels) {
+	void clientShouldDiscoverAGrpcServerThatRunsInTheServletContainer(@Autowired GrpcChannelFactory channels) {
 		assertThat(HealthGrpc.newBlockingStub(channels.createChannel("orders"))
 			.withDeadlineAfter(20, TimeUnit.SECONDS)
 			.check(HealthCheckRequest.getDefaultInstance())

@@ -55,7 +55,7 @@ class MixedClusterIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	@Requires(Build.Baseline.class)
-	void whenOneNodeRunsThePreviousReleaseNodesShouldCallEachOther(boolean secured) throws Exception {
+	void remoteCallsShouldWorkBetweenThisReleaseAndThePreviousOne(boolean secured) throws Exception {
 		assertLinksAndCalls(Build.BASELINE, secured);
 	}
 
@@ -63,7 +63,7 @@ class MixedClusterIntegrationTests {
 	@MethodSource("olderReleases")
 	@Requires(Build.Baseline.class)
 	@Tag("slow")
-	void whenOneNodeRunsAnOlderReleaseNodesShouldCallEachOther(Build release) throws Exception {
+	void remoteCallsShouldWorkBetweenThisReleaseAndOlderOnes(Build release) throws Exception {
 		assertLinksAndCalls(release, true);
 	}
 
@@ -142,7 +142,7 @@ class MixedClusterIntegrationTests {
 	@Test
 	@Requires(Build.Baseline.class)
 	@Tag("slow")
-	void whenClusterHasAnOldNodeNewerNodesShouldStillUseEventsEvictionsAndLeaderElection() throws Exception {
+	void nodeFromAnOldReleaseShouldNotBreakEventsEvictionsOrLeaderElection() throws Exception {
 		Node.Cluster cluster = new Node.Cluster(true);
 		String[] features = { "--spring.application.name=sample", "--macula.gossip.leader.enabled=true",
 				"--macula.gossip.cache.names=prices" };

@@ -93,7 +93,7 @@ class PackagingIntegrationTests {
 	}
 
 	@Test
-	void whenTheJarsAreMergedApplicationShouldStartWithoutFileConflicts() throws Exception {
+	void applicationShouldStartFromASingleMergedJar() throws Exception {
 		for (Path file : files(LIBRARY).toList()) {
 			try (JarFile jar = new JarFile(file.toFile())) {
 				for (JarEntry entry : jar.stream()
