@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ConditionsReportTests {
 
 	@Test
-	void whenAFeatureIsDisabledConditionsReportShouldNameItsProperty() {
+	void conditionsReportShouldNameThePropertyOfADisabledFeature() {
 		try (Cluster cluster = Cluster.inMemory()) {
 			ConditionEvaluationReport report = ConditionEvaluationReport.get(
 					cluster

@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class StandaloneBeansContractTests {
 
 	@Test
-	void inStandaloneModeEachFeaturesBeanShouldWorkOnTheLocalInstance(CapturedOutput output) {
+	void featureBeansShouldWorkLocallyInStandaloneMode(CapturedOutput output) {
 		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 			.run("--macula.gossip.standalone=true")) {
 			Features features = context.getBean(Features.class);
@@ -54,7 +54,7 @@ class StandaloneBeansContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "macula.gossip.cache.names=prices", "macula.gossip.phoenix.pubsub=Shop.PubSub" })
-	void clusterCachesInAChildContextShouldEvictFromThatContextsCaches(String property) {
+	void clusterCachesBeanShouldEvictFromTheCachesOfItsOwnChildContext(String property) {
 		try (ConfigurableApplicationContext parent = new SpringApplicationBuilder(Parent.class)
 			.run("--macula.gossip.standalone=true");
 				ConfigurableApplicationContext child = new SpringApplicationBuilder(Application.class).parent(parent)

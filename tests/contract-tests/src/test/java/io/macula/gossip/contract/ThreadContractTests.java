@@ -105,7 +105,7 @@ class ThreadContractTests {
 						"remote at once", "handler", "granted", "job", "RPC", "publish", "call"));
 			assertThat(seen.remove("local at once")).containsExactly("ann, plug-in");
 			assertThat(seen).allSatisfy((code, contexts) -> assertThat(contexts)
-				.as("security user and context class loader inside the '%s' callback", code)
+				.as("authenticated user and context class loader inside the '%s' callback", code)
 				.containsExactly("nobody, application"));
 			assertThat(Thread.getAllStackTraces().keySet())
 				.filteredOn(
