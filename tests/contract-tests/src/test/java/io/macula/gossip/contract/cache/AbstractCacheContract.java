@@ -142,7 +142,7 @@ abstract class AbstractCacheContract {
 	}
 
 	@Test
-	void whenKeyClassIsInAnUnopenedJavaModuleEachInstanceShouldSuggestOpeningItOnce(CapturedOutput output) {
+	void cacheKeyFromAClosedJavaModuleShouldCauseOneWarningPerInstance(CapturedOutput output) {
 		Subject subject = new Subject(Store.SIMPLE, Option.PLAIN, this.direct);
 		Object closed = new UnixDomainPrincipal(() -> "ann", () -> "staff");
 		int start = output.length();
@@ -154,7 +154,7 @@ abstract class AbstractCacheContract {
 	}
 
 	@Test
-	void whenCacheIsClearedWhileItsWriterDeletesARowShouldNotCacheTheOldRow() {
+	void whenCacheIsClearedDuringAWriteThroughDeleteShouldNotCacheTheOldRow() {
 		for (Way way : List.of(Way.CACHE_EVICT, Way.CLUSTER_EVICT)) {
 			assertDropsRowLoadedDuring("delete", (cache) -> way.evict(this.receiver.context, cache, "a"));
 		}
@@ -233,7 +233,7 @@ abstract class AbstractCacheContract {
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void whenATransactionEvictsAndThenPutsAKeyCacheWriterShouldNotDeleteTheNewRow(Subject subject) {
+	void evictFollowedByPutInOneTransactionShouldNotDeleteTheNewRow(Subject subject) {
 		this.sender.effects.get(subject).take();
 		TestTransactions.commit(() -> {
 			this.sender.changes().evict(this.sender.cache(subject), "a");
@@ -264,14 +264,14 @@ abstract class AbstractCacheContract {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenCacheIsClearedWhileItsWriterUpdatesARowShouldNotCacheTheOldRow(boolean transactionAware) {
+	void whenCacheIsClearedDuringAWriteThroughUpdateShouldNotCacheTheOldRow(boolean transactionAware) {
 		assertDropsRowLoadedDuring("write", (cache) -> TestTransactions.commit(() -> this.receiver.changes()
 			.put(transactionAware ? new TransactionAwareCacheDecorator(cache) : cache, "a")));
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "true,false", "true,true", "false,true" })
-	void whenACacheWithAWriterIsDecoratedShouldWarnOnlyAboutACustomDecorator(boolean own, boolean transactionAware,
+	void whenWriteThroughCacheHasACustomDecoratorShouldWarn(boolean own, boolean transactionAware,
 			CapturedOutput output) {
 		String name = "decorated-%s-%s".formatted(own, transactionAware);
 		Cache cache = Store.JCACHE_EHCACHE.create(name, Option.WRITER, new SideEffects(), this.sender.loader)
@@ -359,7 +359,7 @@ abstract class AbstractCacheContract {
 		this.receiver.effects.get(subject).take();
 		deliver(change);
 		assertThat(this.receiver.effects.get(subject).take())
-			.as("cache %s: evicting key %s causes no load, write, hit or expiry renewal on the receiver", subject, key)
+			.as("cache %s: evicting key %s has no side effects on the receiver", subject, key)
 			.isEmpty();
 		assertThat(cache.get(key, String.class)).as("%s: the receiver drops the entry for key %s", subject, key)
 			.isNull();

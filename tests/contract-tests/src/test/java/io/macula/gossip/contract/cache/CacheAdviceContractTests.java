@@ -97,7 +97,7 @@ class CacheAdviceContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenCacheNamesIsAWildcardButNoCacheManagerOrResolverExistsShouldWarn(boolean resolver, CapturedOutput output) {
+	void whenWildcardSelectsAllCachesButThereIsNoCacheManagerShouldWarn(boolean resolver, CapturedOutput output) {
 		this.cluster.start(resolver ? Changes.class : WithoutCaches.class, "macula.gossip.cache.names=*");
 		assertThat(Warnings.in(output)).hasSize(resolver ? 0 : 1)
 			.allMatch((line) -> line.matches(".*includes '\\*'.*no cache manager.*"));

@@ -92,7 +92,7 @@ class CacheBlockingContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenOtherThreadsLoadConcurrentlyAReadAfterTheCommitShouldBeFresh(boolean clears) {
+	void readAfterACommitShouldBeFreshDespiteConcurrentCacheLoads(boolean clears) {
 		AtomicReference<String> row = new AtomicReference<>("0");
 		Cache cache = loadingCache((key) -> row.get());
 		AtomicBoolean done = new AtomicBoolean();
@@ -121,7 +121,7 @@ class CacheBlockingContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenTransactionCommitsDuringASlowCacheLoadTheNextReadShouldBeFresh(boolean clears) {
+	void readAfterACommitShouldBeFreshDespiteASlowCacheLoad(boolean clears) {
 		CompletableFuture<String> slow = new CompletableFuture<>();
 		Cache cache = loadingCache((key) -> slow.isDone() ? "new" : slow.join());
 		FutureTask<String> next = new FutureTask<>(() -> this.changes.read(cache, "a", "unused"));
@@ -143,7 +143,7 @@ class CacheBlockingContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenManyReadsWaitForOneLoadACommitShouldCauseOnlyAFewReloads(boolean clears) {
+	void commitShouldNotMakeEveryWaitingReaderReloadTheEntry(boolean clears) {
 		CompletableFuture<String> slow = new CompletableFuture<>();
 		AtomicInteger loads = new AtomicInteger();
 		Cache cache = loadingCache((key) -> {

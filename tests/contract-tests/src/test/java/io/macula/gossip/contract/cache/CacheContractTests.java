@@ -14,7 +14,7 @@ class CacheContractTests extends AbstractCacheContract {
 	}
 
 	@Test
-	void whenDirectEvictionsIsUnsetCacheManagersShouldNotBeWrapped() {
+	void cacheManagersShouldNotBeWrappedByDefault() {
 		assertThat(this.sender.managers).allSatisfy(
 				(subject, manager) -> assertThat(this.sender.context.getBean(subject.toString())).isSameAs(manager));
 	}

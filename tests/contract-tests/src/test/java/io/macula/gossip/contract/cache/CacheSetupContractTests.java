@@ -80,7 +80,7 @@ class CacheSetupContractTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.cache.cache-names=prices", "spring.cache.type=caffeine",
 			"spring.main.lazy-initialization=true" })
-	void whenDirectEvictionsIsUnsetShouldWarnAboutBeansThatMayEvictDirectly(String property, CapturedOutput output) {
+	void whenDirectEvictionsPropertyIsUnsetShouldWarnAboutBeansThatInjectACacheManager(String property, CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Users.class, ALL, property,
 				"management.endpoints.web.exposure.include=*");
 		assertThat(Warnings.in(output)).singleElement()
@@ -93,7 +93,7 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { DIRECT, "macula.gossip.cache.direct-evictions=false", "spring.cache.type=none" })
-	void whenDirectEvictionsIsSetOrCachingIsOffShouldNotWarn(String property, CapturedOutput output) {
+	void whenDirectEvictionsPropertyIsSetOrCachingIsOffShouldNotWarn(String property, CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Users.class, this.cluster::control, ALL, property);
 		prices(context).evict("a");
 		assertThat(Changes.sent(context)).isEqualTo(property.equals(DIRECT) ? 1 : 0);
@@ -155,7 +155,7 @@ class CacheSetupContractTests {
 	}
 
 	@Test
-	void whenABeanEvictsWhileItIsCreatedShouldSendTheEviction() {
+	void evictionDuringBeanCreationShouldBeSent() {
 		ApplicationContext context = this.cluster.start(Users.class,
 				(beans) -> beans.registerBean(InitializingBean.class, () -> () -> prices(beans).evict("a")), ALL,
 				DIRECT);
@@ -163,7 +163,7 @@ class CacheSetupContractTests {
 	}
 
 	@Test
-	void whenCacheManagerIsRefreshScopedCacheEvictCallShouldSendAnEviction(CapturedOutput output) {
+	void evictionShouldBeSentWhenTheCacheManagerIsRefreshScoped(CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Refreshable.class, this.cluster::control, ALL, DIRECT);
 		prices(context).evict("a");
 		assertThat(Changes.sent(context)).isOne();
@@ -188,7 +188,7 @@ class CacheSetupContractTests {
 	}
 
 	@Test
-	void whenAConfiguredCacheCannotBeCreatedYetApplicationShouldStillStart() {
+	void applicationShouldStartEvenIfAConfiguredCacheCannotBeCreatedYet() {
 		ApplicationContext context = this.cluster.start(Annotated.class, PRICES, DIRECT, "spring.cache.type=caffeine",
 				"spring.cache.caffeine.spec=refreshAfterWrite=1m");
 		context.getBean(CaffeineCacheManager.class).setCacheLoader((key) -> "loaded");
@@ -227,7 +227,7 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenATenantCacheIsUsedWithoutAnnotationsShouldEvictOnTheOtherInstance(boolean decorated) {
+	void programmaticEvictionFromATenantCacheShouldReachTheOtherInstance(boolean decorated) {
 		ApplicationContext sender = start(new TenantManager(decorated), PRICES, DIRECT);
 		ApplicationContext receiver = start(new TenantManager(decorated), PRICES, DIRECT);
 		prices(receiver).put("a", "old");
@@ -239,7 +239,7 @@ class CacheSetupContractTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.cache.type=caffeine", "spring.cache.type=simple",
 			"spring.main.lazy-initialization=true" })
-	void clearingAllCachesShouldClearAConfiguredRemoteCacheEvenIfTheSenderNeverUsedIt(String property,
+	void clearingAllCachesShouldAlsoClearCachesThatOnlyTheReceiverHasUsed(String property,
 			CapturedOutput output) {
 		String[] properties = { PRICES + ",usres", DIRECT, property };
 		CacheManager manager = this.cluster.start(Annotated.class, this.cluster::control, properties)
@@ -260,7 +260,7 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "*,1", "'*,prices',0" })
-	void whenCacheOfACustomClassIsSelectedOnlyByTheWildcardShouldWarn(String names, int warnings,
+	void whenWildcardMatchesACustomCacheImplementationShouldWarn(String names, int warnings,
 			CapturedOutput output) {
 		ApplicationContext context = start(managerOf(new Traced(new CaffeineCacheManager().getCache("prices"))),
 				"macula.gossip.cache.names=" + names);
@@ -270,7 +270,7 @@ class CacheSetupContractTests {
 	}
 
 	@Test
-	void whenCacheResolverCreatesManyCachesShouldRetainAtMost256AndStillEvictFromACacheInUse(CapturedOutput output) {
+	void whenCacheResolverCreatesManyCachesShouldTrackAtMost256(CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Changes.class, this.cluster::control, ALL);
 		Changes changes = context.getBean(Changes.class);
 		List<WeakReference<Cache>> discarded = IntStream.range(0, 1000).mapToObj((index) -> {

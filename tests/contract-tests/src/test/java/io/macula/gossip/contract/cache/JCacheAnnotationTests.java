@@ -48,7 +48,7 @@ class JCacheAnnotationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "rates,simple", "*,none" })
-	void whenJCacheAnnotationsChangeOnlyUnlistedOrDisabledCachesShouldNotWarn(String names, String type,
+	void jcacheAnnotationsOnLocalOnlyOrDisabledCachesShouldCauseNoWarning(String names, String type,
 			CapturedOutput output) {
 		try (Cluster cluster = Cluster.inMemory()) {
 			cluster.start(Prices.class, "macula.gossip.cache.names=" + names, "spring.cache.type=" + type);

@@ -73,7 +73,7 @@ class SeveralManagersContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true, true", "true, false", "false, true", "false, false" })
-	void whenCacheManagerIsAnInnerBeanEvictionsShouldReachTheOtherInstance(boolean composite, boolean listsItsCache,
+	void evictionsShouldReachTheOtherInstanceWhenTheCacheManagerIsAnInnerBean(boolean composite, boolean listsItsCache,
 			CapturedOutput output) {
 		Consumer<GenericApplicationContext> managers = (beans) -> {
 			this.cluster.control(beans);
