@@ -104,7 +104,7 @@ abstract class EpmdSuite {
 	 * Covers the OTP cases {@code stupid_names_req} and {@code register_overflow}.
 	 */
 	@Test
-	void whenThereAreAThousandNamesShouldListAllAndAllowReregistration() throws Exception {
+	void shouldRegisterAndListAThousandNamesRepeatedly() throws Exception {
 		for (int round = 0; round < 4; round++) {
 			List<RawConnection> nodes = new ArrayList<>();
 			for (int i = 1; i <= 1000; i++) {

@@ -41,7 +41,7 @@ class EpmdTakeOverTests {
 	}
 
 	@Test
-	void whenJvmThatRunsEpmdIsKilledShouldStartEmbeddedEpmdThatServesBeamNodes() throws Exception {
+	void survivingNodeShouldStartEpmdWhenTheJvmRunningEpmdIsKilled() throws Exception {
 		try (RegistrarProcess first = RegistrarProcess.start(this.settings.port(), "first");
 				EpmdRegistrar second = start("second");
 				BeamNode beam = BeamNode.start(this.settings.port(), "-name", "beam@127.0.0.1", "-start_epmd",

@@ -32,7 +32,7 @@ class NodePortsTests {
 	private static final byte[] UNKNOWN = { EpmdProtocol.PORT2_RESP, EpmdProtocol.REFUSED };
 
 	@Test
-	void whenManyPortsAreNeededShouldLookUpFirstNodeThenFetchNameList() throws Exception {
+	void lookUpsOnTheSameHostShouldShareOneNameListRequest() throws Exception {
 		try (ScriptedPeer epmd = answering(A, names("name a at port 4321", "name b at port 4322", "name c at port 1"),
 				UNKNOWN)) {
 			NodePorts ports = ports(epmd);
@@ -47,7 +47,7 @@ class NodePortsTests {
 	}
 
 	@Test
-	void whenNameListWasFetchedBeforePortWasNeededShouldQueryEpmdAgain() throws Exception {
+	void whenCachedNameListIsOutdatedShouldQueryEpmdAgain() throws Exception {
 		byte[] names = names("name a at port 1", "name b at port 2");
 		try (ScriptedPeer epmd = answering(A, names, A)) {
 			NodePorts ports = ports(epmd);
@@ -102,7 +102,7 @@ class NodePortsTests {
 			}
 			ports.find(HOST, "a", since, () -> false);
 			assertThat(requests(epmd, 2))
-				.as("after a host is evicted from the cache, its EPMD receives a port look-up instead of a name list request")
+				.as("an evicted host is treated as new, so it receives a second port look-up")
 				.containsExactly("7a61", "7a61");
 		}
 	}
@@ -135,7 +135,7 @@ class NodePortsTests {
 	}
 
 	@Test
-	void whenNameListRequestTimesOutShouldFailLaterLookUpsWithoutQueryingAgain() throws Exception {
+	void shouldNotRepeatANameListRequestThatTimedOut() throws Exception {
 		try (ScriptedPeer epmd = new ScriptedPeer((socket) -> {
 		})) {
 			NodePorts ports = ports(epmd);
