@@ -36,7 +36,7 @@ class ByteBudgetTests {
 	}
 
 	@Test
-	void whenReservationIsHandedOverOnlyNewOwnerShouldReleaseIt() {
+	void onlyTheNewOwnerShouldBeAbleToReleaseATransferredReservation() {
 		this.one.raise(7);
 		ByteBudget.Reservation last = this.one.handOver();
 		this.one.close();
@@ -56,14 +56,14 @@ class ByteBudgetTests {
 	}
 
 	@Test
-	void bytesThatAnAccountHasAlreadyReservedShouldCountTwiceAgainstItsNextRequest() throws Exception {
+	void repeatedReservationsByOneConsumerShouldLeaveBytesForOthers() throws Exception {
 		ByteBudget.Account greedy = this.budget.account();
 		assertThat(greedy.newReservation().raise(4)).isTrue();
 		ByteBudget.Reservation second = greedy.newReservation();
 		assertThat(second.resize(3, 1)).isFalse();
 		assertThat(second.resize(2, 0)).isTrue();
 		assertThat(this.budget.refusals()).isOne();
-		assertThat(this.one.raise(4)).as("a second account can reserve the bytes that the first account left free")
+		assertThat(this.one.raise(4)).as("another consumer can reserve the remaining bytes")
 			.isTrue();
 		assertThat(this.budget.held()).isEqualTo(10);
 	}

@@ -41,7 +41,7 @@ class FrameWriterTests {
 	}
 
 	@Test
-	void shouldBatchSmallFramesAndWriteLargeFrameWithItsLengthPrefix() throws Exception {
+	void shouldBatchSmallFramesButWriteALargeFrameSeparately() throws Exception {
 		this.frames.offer(filled(100));
 		this.frames.offer(filled(200));
 		this.frames.offer(filled(64 * 1024 + 100));
@@ -67,14 +67,14 @@ class FrameWriterTests {
 	}
 
 	@Test
-	void whenQueueIsEmptyShouldSendTick() throws Exception {
+	void whenQueueIsEmptyShouldSendKeepAlive() throws Exception {
 		new FrameWriter(this.frames, this.packets, 0, true).tickIfDue();
 		write(true);
 		assertThat(this.packets.frames()).containsExactly(0);
 	}
 
 	@Test
-	void claimShouldSucceedAgainAfterAllQueuedFramesAreWritten() throws Exception {
+	void writerShouldBeAvailableAgainAfterAllQueuedFramesAreWritten() throws Exception {
 		FrameWriter writer = new FrameWriter(this.frames, this.packets, 0, true);
 		for (int size = 1; size <= 2; size++) {
 			assertThat(writer.claim()).as("claim() returns false while there are no frames to write").isFalse();

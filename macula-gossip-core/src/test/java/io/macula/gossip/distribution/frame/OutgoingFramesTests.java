@@ -58,7 +58,7 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void shouldReturnControlFramesThenStateFramesThenDataFrames() throws Exception {
+	void shouldReturnHigherPriorityFramesFirst() throws Exception {
 		OutgoingFrames frames = new OutgoingFrames(2, 200, this.memory.account(), this.control.account());
 		frames.offer(new byte[] { 1 });
 		frames.offerState("a", new byte[] { 2 });
@@ -79,14 +79,14 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void whenDataQueueIsFullShouldAppendRepliesUpToTheirLimit() throws Exception {
+	void fullQueueShouldStillAcceptALimitedNumberOfReplies() throws Exception {
 		OutgoingFrames frames = new OutgoingFrames(8, 768, this.memory.account(), this.control.account());
 		for (byte i = 0; i < 8; i++) {
 			assertThat(frames.offer(new byte[] { i })).isTrue();
 		}
 		assertThat(frames.offerReply(new byte[] { 8 })).isTrue();
 		assertThat(frames.offerReply(new byte[] { 9 }))
-			.as("a queue limited to eight frames accepts only one additional reply frame")
+			.as("the full queue accepts one reply but refuses a second")
 			.isFalse();
 		assertThat(frames.offer(new byte[1])).isFalse();
 		for (byte i = 0; i < 9; i++) {
@@ -105,7 +105,7 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void newStateFrameShouldReplaceQueuedStateFrameWithTheSameName() throws Exception {
+	void newStateUpdateShouldReplaceAQueuedUpdateWithTheSameName() throws Exception {
 		for (int i = 0; i < 100; i++) {
 			assertThat(this.frames.offerState("a", new byte[10])).isTrue();
 		}
@@ -115,7 +115,7 @@ class OutgoingFramesTests {
 		this.frames.written(this.frames.poll());
 		assertThat(this.frames.poll()).isNull();
 		assertThat(this.frames.offer(new byte[10]))
-			.as("a state frame that a newer frame has replaced no longer counts against the byte limit")
+			.as("replaced frames do not count towards the queue's byte limit")
 			.isTrue();
 	}
 
@@ -156,7 +156,7 @@ class OutgoingFramesTests {
 		assertThat(one.offer(new byte[10])).isTrue();
 		assertThat(one.isFullFor(new byte[11])).isTrue();
 		assertThat(one.offer(new byte[11]))
-			.as("to leave memory for other links, a link's queued bytes count twice when it requests more of the shared budget")
+			.as("a link that already has queued data cannot take all the remaining shared memory")
 			.isFalse();
 		assertThat(other.offer(new byte[20 + FRAME]))
 			.as("a second link can use the shared memory that the first link left free")
@@ -192,7 +192,7 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void whenTicksArriveWhileWriterIsStalledShouldQueueAtMostOneReply() throws Exception {
+	void shouldQueueAtMostOneKeepAliveReply() throws Exception {
 		OutgoingFrames frames = new OutgoingFrames(2, 200, this.memory.account(), this.control.account());
 		FrameWriter writer = new FrameWriter(frames, OutputStream.nullOutputStream(), LONG_TIMEOUT, false);
 		for (int i = 0; i < 1000; i++) {
@@ -214,7 +214,7 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void controlFramesOfManyLinksShouldStayWithinSharedBudgetPlusPerLinkReserves() throws Exception {
+	void shouldLimitTheTotalMemoryForControlFramesAcrossAllLinks() throws Exception {
 		int links = 100;
 		ByteBudget control = new ByteBudget(1024 * 1024);
 		long held = 0;
@@ -223,7 +223,7 @@ class OutgoingFramesTests {
 			last = new OutgoingFrames(10, 64 * 1024 * 1024, this.memory.account(), control.account());
 			int accepted = fillWithControl(last, new byte[1024 - FRAME]);
 			assertThat(accepted)
-				.as("every link can queue 16 KiB of control frames in its per-link reserve, even if the shared budget is exhausted")
+				.as("every link can queue 16 KiB of control frames, even if the shared memory is used up")
 				.isGreaterThanOrEqualTo(16);
 			held += 1024L * accepted;
 		}
@@ -234,17 +234,17 @@ class OutgoingFramesTests {
 			last.written(last.poll());
 		}
 		assertThat(fillWithControl(last, new byte[1024 - FRAME]))
-			.as("after its control frames are written, the link can use its per-link reserve again")
+			.as("after its control frames are written, the link can queue another 16 KiB")
 			.isEqualTo(16);
 	}
 
 	@Test
-	void whenPerLinkReserveIsUsedUpControlFramesShouldUseSharedBudget() throws Exception {
+	void controlFramesShouldUseSharedMemoryOnceThePerLinkQuotaIsUsedUp() throws Exception {
 		ByteBudget control = new ByteBudget(2 * 1024 * 1024);
 		OutgoingFrames one = new OutgoingFrames(10, 64 * 1024 * 1024, this.memory.account(), control.account());
 		int accepted = fillWithControl(one, new byte[1024 - FRAME]);
 		assertThat(accepted)
-			.as("to leave memory for other links, a link's queued bytes count twice when it requests more of the shared budget")
+			.as("one link can use only its own quota plus half of the shared memory")
 			.isEqualTo(1024 + 16);
 		assertThat(control.held()).isEqualTo(1024 * 1024);
 		byte[] taken = one.poll();

@@ -76,7 +76,7 @@ class ProgressTrackingOutputTests {
 		writer.start();
 		Awaitility.await("the write of the first chunk blocks").until(() -> startedWrites.get() == 1);
 		assertThat(output.stalls())
-			.as("a write that began after the previous call to stalls() does not count as stalled")
+			.as("a write that has only just begun does not count as stalled")
 			.isZero();
 		assertThat(output.stalls()).isOne();
 		assertThat(output.stalls()).isEqualTo(2);
@@ -96,7 +96,7 @@ class ProgressTrackingOutputTests {
 	 * a CPU.
 	 */
 	@Test
-	void whenLargeWriteCompletesAfterLongOrRepeatedBlockingShouldReportThatPeerIsReading() throws Exception {
+	void whenBlockedWriteCompletesShouldReportThatThePeerIsReading() throws Exception {
 		AtomicInteger millis = new AtomicInteger(10);
 		ProgressTrackingOutput output = new ProgressTrackingOutput(new OutputStream() {
 
