@@ -68,7 +68,7 @@ class HandshakeTests {
 	}
 
 	@Test
-	void whenConnectionInOppositeDirectionTakesPrecedenceShouldFailHandshakeOnBothSides() throws Exception {
+	void whenSimultaneousConnectionIsRefusedShouldFailOnBothSides() throws Exception {
 		Pair pair = pair(2, "b@host", ONE, List.of(ONE), new FixedAdmission(HandshakeStatus.NOK), true);
 		assertThatFails(pair.connecting(), Reason.SIMULTANEOUS, "remote node is connecting");
 		assertThatFails(pair.accepting(), Reason.SIMULTANEOUS, "this node is connecting");
@@ -76,7 +76,7 @@ class HandshakeTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "OK", "OK_SIMULTANEOUS", "ALIVE" })
-	void whenStatusIsNotARefusalShouldCompleteHandshake(HandshakeStatus status) throws Exception {
+	void handshakeShouldCompleteForEveryStatusThatAllowsTheConnection(HandshakeStatus status) throws Exception {
 		Pair pair = pair(2, "b@host", ONE, List.of(ONE), new FixedAdmission(status), true);
 		assertThat(pair.connecting().get()).isEqualTo(B);
 		pair.accepting().get();

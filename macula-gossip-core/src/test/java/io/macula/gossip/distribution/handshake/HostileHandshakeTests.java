@@ -74,7 +74,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenPeerSendsOneSummaryFlagForAllMandatoryFlagsShouldAcceptPeer() throws Exception {
+	void shouldAcceptTheDigestFlagInPlaceOfTheIndividualMandatoryFlags() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		accept(peer);
 		peer.write(HandshakeMessages.name(MemoryPeer.node("b@host", DistributionFlags.MANDATORY_25_DIGEST, 1)));
@@ -119,7 +119,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenResponseToAliveStatusIsInvalidShouldFail() throws Exception {
+	void whenAlreadyLinkedPeerSendsAnInvalidStatusShouldFail() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = peer.accept(SELF, new FixedAdmission(HandshakeStatus.ALIVE), COOKIE);
 		peer.write(HandshakeMessages.name(PEER));
