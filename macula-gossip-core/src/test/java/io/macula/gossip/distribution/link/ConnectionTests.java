@@ -18,7 +18,7 @@ class ConnectionTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void whenLocalAddressIsALoopbackAliasShouldNotReportTheAddressAsLost() throws Exception {
+	void loopbackAliasShouldNotBeMistakenForARemovedLocalAddress() throws Exception {
 		// Nodes do use 127.0.1.1, because Debian resolves the machine's own host name to
 		// it
 		InetAddress alias = InetAddress.getByName("127.0.1.1");

@@ -45,7 +45,7 @@ class LinkSlotTests {
 	}
 
 	@Test
-	void whenJavaPeerNameSortsLowerShouldAllowIncomingConnectionUntilDialStartsAuthenticating() {
+	void shouldAllowConnectionFromJavaPeerUntilOurDialStartsAuthenticating() {
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_JAVA, SELF, 0)).isTrue();
 		assertThat(this.dial.beginAuthentication(0)).isTrue();
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_JAVA, SELF, 0)).isFalse();
@@ -58,7 +58,7 @@ class LinkSlotTests {
 	}
 
 	@Test
-	void whenDialIsAbandonedInFavourOfPeerShouldAllowIncomingConnection() {
+	void whenOurDialIsAbandonedShouldAllowIncomingConnection() {
 		this.dial.yieldToPeer();
 		assertThat(this.slot.isFreeFor(this.slow, LESSER, SELF, 0)).isTrue();
 	}
@@ -87,12 +87,12 @@ class LinkSlotTests {
 	}
 
 	@Test
-	void whenJavaPeerWhoseNameSortsLowerConnectsDuringDialShouldDelayDialAuthentication() {
+	void ourDialShouldWaitWhenAJavaPeerWithALowerNameConnectsAtTheSameTime() {
 		assertThat(this.slot.registerIncoming(new IncomingHandshake(LESSER.name()), SELF, TimeUnit.SECONDS.toNanos(1)))
 			.isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
 		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_JAVA, SELF)).isTrue();
 		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER, SELF))
-			.as("the outgoing handshake is not delayed for a BEAM peer, because a BEAM peer abandons its own connection attempt")
+			.as("our outgoing handshake is not delayed if the peer is a BEAM node")
 			.isFalse();
 		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_JAVA, NodeName.of("A@host"))).isFalse();
 	}

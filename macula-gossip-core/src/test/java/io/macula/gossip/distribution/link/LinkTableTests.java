@@ -88,7 +88,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenDialGetsNoAnswerShouldAcceptIncomingConnectionEvenIfPeerNameSortsLower() throws Exception {
+	void whenOurDialGetsNoAnswerShouldAcceptIncomingConnection() throws Exception {
 		Dial dial = startDial(LESSER);
 		this.clock.addAndGet(TimeUnit.MILLISECONDS.toNanos(501));
 		IncomingHandshake incoming = new IncomingHandshake(LESSER);
@@ -133,7 +133,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenPeerWhoseNameSortsHigherAbandonsItsConnectionShouldKeepOutgoingConnection() throws Exception {
+	void whenPeerAbandonsItsConnectionShouldKeepOurOutgoingConnection() throws Exception {
 		Dial dial = startDial(GREATER);
 		IncomingHandshake incoming = new IncomingHandshake(GREATER);
 		this.table.registerIncoming(incoming);
@@ -148,7 +148,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenDialIsAbandonedInFavourOfPeerThatNeverLinksShouldReportFailure() throws Exception {
+	void whenExpectedIncomingConnectionNeverArrivesShouldReportTheDialAsFailed() throws Exception {
 		Dial dial = startDial(GREATER);
 		this.table.yield(dial);
 		this.table.expire(dial, ConnectFailure.of("for the test"));
@@ -263,7 +263,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenLinkIsReplacedShouldReportDownBeforeUpAndIgnoreOldProbeResponse() throws Exception {
+	void whenLinkIsReplacedShouldReportThePeerDownAndThenUp() throws Exception {
 		Link old = link(LESSER);
 		this.table.claim(old, new IncomingHandshake(LESSER));
 		this.table.reportUp(old);

@@ -41,7 +41,7 @@ class RemoteMonitorsTests {
 		}
 		assertThat(this.monitors.link(LOCAL_PID, remotePid(LIMIT))).isFalse();
 		assertThat(this.monitors.link(LOCAL_PID, remotePid(0)))
-			.as("repeating an existing process link succeeds at the limit")
+			.as("linking to an already linked process succeeds even when the limit is reached")
 			.isTrue();
 		this.monitors.unlink(LOCAL_PID, remotePid(0));
 		assertThat(this.monitors.link(LOCAL_PID, remotePid(LIMIT))).isTrue();
