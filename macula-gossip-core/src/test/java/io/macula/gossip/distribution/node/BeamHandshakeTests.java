@@ -63,7 +63,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenJavaNodeReconnectsErlangShouldReplaceItsStaleLink() throws Exception {
+	void erlangShouldReplaceItsStaleLinkWhenTheJavaNodeReconnects() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA); BeamNode beam = beam()) {
 			beam.eval("net_kernel:monitor_nodes(true, [{node_type, all}])");
 			int port = Integer.parseInt(beam.eval("element(2, erl_epmd:port_please(\"b\", {127,0,0,1}))"));
@@ -80,7 +80,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenErlangReconnectsJavaNodeShouldReplaceItsStaleLink() throws Exception {
+	void javaNodeShouldReplaceItsStaleLinkWhenErlangReconnects() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA);
 				RawLink dead = RawLink.open(java.node().port(), BEAM, 5, java.name());
 				BeamNode beam = beam()) {
@@ -113,7 +113,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenOnlyTicksAreExchangedShouldKeepLinkOnBothSides() throws Exception {
+	void whenOnlyKeepAlivesAreExchangedShouldKeepLinkOnBothSides() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA,
 				(options) -> options.links((links) -> links.setTickTime(Duration.ofSeconds(2))));
 				BeamNode beam = beam("-kernel", "net_ticktime", "2")) {
@@ -127,7 +127,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenErlangTickTimeIsMuchShorterShouldKeepLink() throws Exception {
+	void idleLinkShouldStayUpWhenErlangHasAShortKeepAliveTimeout() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA);
 				BeamNode beam = beam("-kernel", "net_ticktime", "3")) {
 			beam.eval("net_kernel:monitor_nodes(true, [{node_type, all}])");
@@ -142,7 +142,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenErlangNodeIsPausedShouldCloseLinkAfterTickTime() throws Exception {
+	void whenErlangNodeIsPausedShouldCloseLinkAfterKeepAliveTimeout() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA,
 				(options) -> options.links((links) -> links.setTickTime(Duration.ofSeconds(1))));
 				BeamNode beam = beam("-kernel", "net_ticktime", "1")) {

@@ -49,7 +49,7 @@ class BeamLinkTests {
 	}
 
 	@Test
-	void whenConnectingToErlangShouldLinkAndReceiveProbeResponse() throws Exception {
+	void erlangNodeShouldAcceptOurConnectionAndAnswerALivenessProbe() throws Exception {
 		try (BeamNode beam = beam()) {
 			this.java.connect(BEAM);
 			assertThat(this.java.next()).isEqualTo("up b@127.0.0.1 visible");
@@ -136,7 +136,7 @@ class BeamLinkTests {
 	}
 
 	@Test
-	void whenTargetIsUnknownSelfOrUnresolvableShouldFailWithReason() throws Exception {
+	void connectingToAnInvalidTargetShouldFailWithAReason() throws Exception {
 		this.java.connect(BEAM);
 		assertThat(this.java.next()).startsWith("failed " + BEAM)
 			.contains("port " + this.epmdPort, "no node named 'b'");

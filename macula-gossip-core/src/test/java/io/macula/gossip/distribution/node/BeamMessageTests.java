@@ -169,7 +169,7 @@ class BeamMessageTests {
 		this.beam.eval("{here, 'java@127.0.0.1'} ! last");
 		assertThat(next()).isEqualTo(new Message(BEAM, Message.Kind.PLAIN, AtomTerm.of("last"), false));
 		assertThat(this.java.node().droppedMessages())
-			.as("of the four messages that exceed a limit, only the two sent to a registered name count as dropped")
+			.as("only messages sent to a registered name are counted as dropped")
 			.isEqualTo(2);
 		assertThat(this.java.events().isEmpty()).isTrue();
 	}

@@ -74,7 +74,7 @@ class BeamSignalTests {
 	}
 
 	@Test
-	void whenErlangProcessLinksAndUnlinksRepeatedlyShouldKeepTheFinalProcessLink() throws Exception {
+	void erlangProcessLinkShouldStillWorkAfterRepeatedLinkingAndUnlinking() throws Exception {
 		this.beam.eval("register(server, spawn(fun() -> process_flag(trap_exit, true),"
 				+ " receive {'$gen_call', {Pid, _} = From, _} -> [{link(Pid), unlink(Pid)} || _ <- lists:seq(1, 100)],"
 				+ " link(Pid), gen_server:reply(From, element(2, process_info(self(), links))),"
@@ -122,7 +122,7 @@ class BeamSignalTests {
 	}
 
 	@Test
-	void whenSignalsTargetUnknownPidShouldIgnoreThem() throws Exception {
+	void shouldIgnoreSignalsSentToAnUnknownPid() throws Exception {
 		String pid = UNKNOWN_PID;
 		this.beam.eval("exit(" + pid + ", kill)");
 		this.beam.eval(pid + " ! message");

@@ -91,14 +91,14 @@ class CallTests {
 	}
 
 	@Test
-	void whenAllHandlerThreadsWaitForOutgoingCallsShouldStillDeliverResponses() throws Exception {
+	void responsesShouldArriveEvenWhenAllHandlerThreadsAreBlocked() throws Exception {
 		for (CompletableFuture<Term> answer : callHandlersThatCall("echo", LONG)) {
 			assertThat(answer.get(10, TimeUnit.SECONDS)).isEqualTo(Term.of(7));
 		}
 	}
 
 	@Test
-	void whenAllHandlerThreadsWaitForOutgoingCallsShouldStillTimeOutThoseCalls() throws Exception {
+	void callsShouldTimeOutEvenWhenAllHandlerThreadsAreBlocked() throws Exception {
 		for (CompletableFuture<Term> answer : callHandlersThatCall("silent", Duration.ofMillis(200))) {
 			assertThat(answer.get(10, TimeUnit.SECONDS)).isEqualTo(AtomTerm.of("timed_out"));
 		}

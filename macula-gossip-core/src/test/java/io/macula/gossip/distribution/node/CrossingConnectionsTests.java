@@ -67,7 +67,7 @@ class CrossingConnectionsTests {
 	}
 
 	@Test
-	void whenLowerNamedNodeGetsHandshakeResponseFirstShouldUseItsConnection() throws Exception {
+	void nodesShouldLinkOnceWhenTheNodeWithTheLowerNameIsAnsweredFirst() throws Exception {
 		try (TestNode lesser = start(LESSER); Relay fromGreater = new Relay(lesser.node().port())) {
 			cross(lesser, fromGreater);
 			this.fromLesser.back().open();
@@ -76,7 +76,7 @@ class CrossingConnectionsTests {
 	}
 
 	@Test
-	void whenHigherNamedNodeGetsHandshakeResponseFirstShouldWaitForOppositeConnection() throws Exception {
+	void nodeWhoseNameSortsLastShouldWaitForTheIncomingConnectionWhenBothNodesDial() throws Exception {
 		try (TestNode lesser = start(LESSER); Relay fromGreater = new Relay(lesser.node().port())) {
 			cross(lesser, fromGreater);
 			fromGreater.back().open();
@@ -91,7 +91,7 @@ class CrossingConnectionsTests {
 	}
 
 	@Test
-	void whenConnectionFromLowerNamedNodeStallsShouldUseOppositeConnection() throws Exception {
+	void whenOneOfTwoSimultaneousConnectionsStallsShouldUseTheOther() throws Exception {
 		try (TestNode lesser = start(LESSER); Relay fromGreater = new Relay(lesser.node().port())) {
 			cross(lesser, fromGreater);
 			fromGreater.back().open();
@@ -100,7 +100,7 @@ class CrossingConnectionsTests {
 	}
 
 	@Test
-	void whenConnectionFromLowerNamedNodeBreaksShouldUseOppositeConnection() throws Exception {
+	void whenOneOfTwoSimultaneousConnectionsBreaksShouldUseTheOther() throws Exception {
 		try (TestNode lesser = start(LESSER); Relay fromGreater = new Relay(lesser.node().port())) {
 			cross(lesser, fromGreater);
 			fromGreater.back().open();

@@ -61,7 +61,7 @@ class FlaggedMessageTests {
 	}
 
 	@Test
-	void whenTargetIsRegisteredNameShouldDeliverMessageRegardlessOfOtherFlags() throws Exception {
+	void messageToARegisteredNameShouldBeDeliveredEvenWithExtraFlags() throws Exception {
 		try (RawLink link = open(MemoryPeer.OTP_28_FLAGS)) {
 			for (int flags : new int[] { 8, 9, 32 + 8 }) {
 				link.write(message(flags, AtomTerm.of("here")));

@@ -79,7 +79,7 @@ class ForwardedCallTests {
 	 * close the link if it received a signal for a process on a different node.
 	 */
 	@Test
-	void whenHandlerFailsShouldSendNoExitSignalToForwarder() throws Exception {
+	void whenForwardedCallFailsShouldSendNoExitSignalToTheForwardingNode() throws Exception {
 		this.forwarder.write(Frames.sendToName(PID, "failing", GenCall.message(PID, REFERENCE, Term.of(7))));
 		PidTerm other = new PidTerm(AtomTerm.of("between@127.0.0.1"), 1, 0, 77);
 		ReferenceTerm reference = new ReferenceTerm(other.node(), 77, List.of(1L, 2L, 3L));

@@ -334,7 +334,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void whenFirstFragmentImpliesOversizedMessageShouldReserveNoMemory() throws Exception {
+	void shouldReserveNoMemoryForFragmentsOfAnOversizedMessage() throws Exception {
 		Socket link = link("x@127.0.0.1");
 		byte[] piece = new byte[Fragments.BYTES];
 		int fits = 2 * MEGABYTE / Fragments.BYTES + 1;

@@ -55,7 +55,7 @@ class HandshakeFloodTests {
 						return b.next().startsWith("up a@127.0.0.1");
 					});
 				assertThat(flood).filteredOn(RawLink::isOpen)
-					.as("the number of idle connections left open is within the limit on concurrent handshakes")
+					.as("no more idle connections stay open than the handshake limit allows")
 					.hasSizeBetween(1, LIMITS.accepting());
 				assertThat(a.node().droppedHandshakes())
 					.as("every idle connection beyond the handshake limit counts as dropped")
@@ -96,7 +96,7 @@ class HandshakeFloodTests {
 	 * thread must stop waiting.
 	 */
 	@Test
-	void whenManyConnectionsUseTheNameOfAnUnresponsivePeerShouldNotLeakHandshakeThreads() throws Exception {
+	void connectionsThatReuseTheNameOfALinkedPeerShouldNotLeakThreads() throws Exception {
 		List<Thread> threads = Collections.synchronizedList(new ArrayList<>());
 		List<RawLink> claims = new ArrayList<>();
 		try (TestNode a = start((options) -> options.limits(LIMITS).links((links) -> links.useThreads((task) -> {
@@ -153,7 +153,7 @@ class HandshakeFloodTests {
 				assertThat(a.next()).startsWith("up " + NAME);
 			}
 			assertThat(a.node().droppedHandshakes())
-				.as("connections that got no thread no longer count against the handshake limit, so no later handshake is dropped")
+				.as("no handshake is dropped once threads are available again")
 				.isZero();
 		}
 	}

@@ -66,7 +66,7 @@ class HostileLinkTests {
 	@CsvSource({ "0000000144, 'type is 68'", "00000001 70, 'Malformed term at byte 0'",
 			"00000003 708361, 'Malformed term at byte 2'", "00000004 70836101, 'does not begin with a control tuple'",
 			"00000006 708368016102, 'operation 2 has 1 elements'" })
-	void whenFrameIsNotAMessageShouldCloseLinkWithReason(String hex, String expectedMessage) throws Exception {
+	void whenFrameIsMalformedShouldCloseLinkWithReason(String hex, String expectedMessage) throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS)); RawLink link = open(a)) {
 			link.output().write(HexFormat.of().parseHex(hex.replace(" ", "")));
 			assertThat(a.next()).startsWith("up");
@@ -86,13 +86,14 @@ class HostileLinkTests {
 			link.output().writeInt(noise.length);
 			link.output().write(noise);
 			link.close();
-			assertThat(a.next()).as("seed %d", SEED).startsWith("up");
-			assertThat(a.next()).as("seed %d", SEED).startsWith("down x@127.0.0.1: ");
+			assertThat(a.next()).as("the peer is reported up (seed %d)", SEED).startsWith("up");
+			assertThat(a.next()).as("the peer is reported down after sending random bytes (seed %d)", SEED)
+				.startsWith("down x@127.0.0.1: ");
 		}
 	}
 
 	@Test
-	void whenPeerIsSilentShouldSendItTicksAndCloseTheLink() throws Exception {
+	void whenPeerIsSilentShouldSendKeepAlivesAndThenCloseTheLink() throws Exception {
 		try (TestNode a = start((options) -> options.links((links) -> links.setTickTime(Duration.ofMillis(400))));
 				RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -104,7 +105,7 @@ class HostileLinkTests {
 	}
 
 	@Test
-	void whenPeerSendsTickShouldReplyWithoutWaitingForTickInterval() throws Exception {
+	void whenPeerSendsKeepAliveShouldReplyImmediately() throws Exception {
 		try (TestNode a = start((options) -> options.links((links) -> links.setTickTime(Duration.ofHours(1))));
 				RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -114,7 +115,7 @@ class HostileLinkTests {
 	}
 
 	@Test
-	void whenPeerSendsOnlyTicksShouldKeepTheLink() throws Exception {
+	void whenPeerSendsOnlyKeepAlivesShouldKeepTheLink() throws Exception {
 		try (TestNode a = start((options) -> options.links((links) -> links.setTickTime(Duration.ofMillis(1200))));
 				RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -144,7 +145,7 @@ class HostileLinkTests {
 			}
 			silent.setSoTimeout(250);
 			assertThatExceptionOfType(SocketTimeoutException.class)
-				.as("at most two of the four allowed concurrent dials go to the same host")
+				.as("at most two concurrent dials go to the same host")
 				.isThrownBy(silent::accept);
 			for (int i = 0; i < 6; i++) {
 				assertThat(a.next()).matches("failed s\\d@127\\.0\\.0\\.1: no link within 1000 ms.*");
@@ -169,7 +170,7 @@ class HostileLinkTests {
 			}
 			silent.setSoTimeout(250);
 			assertThatExceptionOfType(SocketTimeoutException.class)
-				.as("at most three of the four allowed concurrent dials go to nodes that were never linked")
+				.as("at most three concurrent dials go to nodes that were never linked")
 				.isThrownBy(silent::accept);
 			assertThat(accepted).extracting(Socket::getLocalAddress)
 				.as("the three concurrent dials go to three different hosts")
@@ -207,7 +208,7 @@ class HostileLinkTests {
 	}
 
 	@Test
-	void whenLinkIsResponsiveShouldNotReplaceItEvenForSameIncarnation() throws Exception {
+	void duplicateConnectionShouldNotReplaceAResponsiveLink() throws Exception {
 		try (TestNode a = start((options) -> {
 		}); TestNode b = TestNode.start(this.epmdPort, "b@127.0.0.1")) {
 			b.connect("a@127.0.0.1");
@@ -224,7 +225,7 @@ class HostileLinkTests {
 	}
 
 	@Test
-	void whenCookieIsPublicShouldRefusePeerWhoseNameDoesNotMatchItsAddress() throws Exception {
+	void whenClusterIsOpenShouldRefuseNodeWhoseHostDoesNotMatchItsSourceAddress() throws Exception {
 		try (TestNode a = start(TestNode.Options::open)) {
 			assertThatIOException()
 				.isThrownBy(() -> RawLink.open(a.node().port(), "billing-17@10.9.8.7", 77, a.name()));
@@ -237,7 +238,7 @@ class HostileLinkTests {
 	}
 
 	@Test
-	void whenFirstCookieIsRefusedShouldNotDialWithAcceptOnlyCookie() throws Exception {
+	void shouldNotDialWithACookieThatIsOnlyForIncomingConnections() throws Exception {
 		try (TestNode a = start((options) -> options
 			.cookies(new Cookies(List.of(Cookie.of("known")), List.of(Cookie.of("from-a-file")))));
 				WireScript script = new WireScript(this.epmdPort)) {

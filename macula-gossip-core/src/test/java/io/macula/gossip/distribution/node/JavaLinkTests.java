@@ -82,7 +82,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenNodeIsClosedPortShouldBeZero() throws Exception {
+	void portShouldBeZeroAfterTheNodeIsClosed() throws Exception {
 		try (TestNode a = start("a")) {
 			assertThat(a.node().port()).isPositive();
 			a.close();
@@ -103,7 +103,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenAnyCookieIsSharedShouldLinkInEitherDirection() throws Exception {
+	void whenNodesHaveOneCookieInCommonShouldLink() throws Exception {
 		Cookie three = Cookie.of("three");
 		try (TestNode a = start("a", (options) -> options.cookies(ONE, three));
 				TestNode b = start("b", (options) -> options.cookies(TWO, three))) {
@@ -164,7 +164,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenSameIncarnationReconnectsShouldReplaceUnresponsiveLink() throws Exception {
+	void whenPeerReconnectsWithoutRestartingShouldReplaceItsUnresponsiveLink() throws Exception {
 		try (TestNode a = start("a"); RawLink first = RawLink.open(a.node().port(), "b@127.0.0.1", 1234, a.name())) {
 			assertThat(a.next()).as("the first link is reported up before it is replaced")
 				.isEqualTo("up b@127.0.0.1 hidden");
