@@ -201,7 +201,7 @@ class AddressContractTests {
 	}
 
 	@Test
-	void nodeShouldNotBeReadyIfAllWebContextsOrAnyNonWebContextRefuseTraffic() {
+	void readinessShouldRequireOneReadyWebContextAndAllOtherContexts() {
 		try (ConfigurableApplicationContext parent = cluster.start(Parent.class);
 				GenericApplicationContext worker = new GenericApplicationContext(parent)) {
 			worker.refresh();
