@@ -54,7 +54,7 @@ class EpmdPortContractTests {
 	@ParameterizedTest
 	@CsvSource({ "CLOSES, secret=hush", "IS_SILENT, secret=hush", "SPEAKS_HTTP, secret=hush",
 			"CLOSES, distribution.connect-to=proven-each-time" })
-	void whenEpmdPortIsTakenButNoSettingNeedsEpmdNodeShouldStayHealthy(Program program, String setting,
+	void nodeThatDoesNotNeedEpmdShouldStayHealthyWhenTheEpmdPortIsTaken(Program program, String setting,
 			CapturedOutput output) throws IOException {
 		takePort(program);
 		ConfigurableApplicationContext first = start(setting);
@@ -76,7 +76,7 @@ class EpmdPortContractTests {
 	@ValueSource(strings = { "distribution.cookie=chocolate", "distribution.accepted-cookies=chocolate",
 			"erlang-nodes=app@127.0.0.1", "phoenix.pubsub=MyApp.PubSub", "protocol=libcluster",
 			"distribution.hidden=false", "distribution.connect-to=announced" })
-	void whenEpmdPortIsTakenAndASettingNeedsEpmdALoneNodeShouldReportHealthDown(String setting, CapturedOutput output)
+	void loneNodeThatNeedsEpmdShouldBeUnhealthyWhenTheEpmdPortIsTaken(String setting, CapturedOutput output)
 			throws IOException {
 		takePort(Program.CLOSES);
 		ConfigurableApplicationContext context = start(setting);

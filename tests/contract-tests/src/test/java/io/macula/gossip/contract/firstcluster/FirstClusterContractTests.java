@@ -213,7 +213,7 @@ class FirstClusterContractTests {
 
 	@TestFactory
 	@RequiresBeam
-	List<DynamicTest> setUpWithErlangShouldWarnOnlyIfTheCookiesDiffer() {
+	List<DynamicTest> erlangNodeShouldCauseAWarningOnlyIfItsCookieDiffers() {
 		return List.of(
 				ownWarning("an Erlang node with its own cookie", (hosts) -> hosts.start(1).startErlang(),
 						"another cookie.*macula.gossip.distribution.cookie",

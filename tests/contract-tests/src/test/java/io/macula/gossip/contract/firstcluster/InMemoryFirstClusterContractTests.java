@@ -97,7 +97,7 @@ class InMemoryFirstClusterContractTests {
 	}
 
 	@Test
-	void whenNodesWithoutASecretUseDifferentProtocolsEachNodeShouldLogTheMismatchOnce(CapturedOutput output) {
+	void nodesWithoutASecretShouldEachLogAProtocolMismatchOnce(CapturedOutput output) {
 		this.contextRunner.run((context) -> {
 			startOther(context, (builder) -> builder.protocol(Protocol.LIBCLUSTER).addr("230.1.1.251"));
 			this.network.advance(Duration.ofMinutes(1));
@@ -107,7 +107,7 @@ class InMemoryFirstClusterContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "'10.0.0.1:45892,10.0.0.2:45892', 1", "10.0.0.1:31000, 1", "'10.0.0.1,10.0.0.2', 0" })
-	void whenASecondClusterInheritsPeersWithExplicitPortsShouldWarn(String peers, int warnings, CapturedOutput output) {
+	void whenTwoClustersShareTheSamePeerPortsShouldWarn(String peers, int warnings, CapturedOutput output) {
 		this.contextRunner.withUserConfiguration(SecondCluster.class)
 			.withPropertyValues("macula.gossip.secret=hush", "macula.gossip.peers=" + peers)
 			.run((context) -> {
@@ -179,7 +179,7 @@ class InMemoryFirstClusterContractTests {
 			PORT,          45900 # a comment,   45900,               0
 			SECRET,        hush,                another,             1
 			""")
-	void whenVariableIsSetInBothFileAndEnvironmentShouldWarnOnlyIfValuesDiffer(String variable, String inFile,
+	void whenFileAndEnvironmentGiveAVariableDifferentValuesShouldWarn(String variable, String inFile,
 			String exported, int lines, CapturedOutput output) {
 		withVariable(variable, exported, Map.of("MACULA_GOSSIP_" + variable, inFile)).run((context) -> {
 			assertThat(context).hasNotFailed();
@@ -188,14 +188,14 @@ class InMemoryFirstClusterContractTests {
 	}
 
 	@Test
-	void metadataVariableInAFileShouldCauseAWarningEvenIfAnotherVariableHasTheSameValue(CapturedOutput output) {
+	void metadataEnvironmentVariableInAPropertiesFileShouldBeReportedAsIgnored(CapturedOutput output) {
 		withVariable("METADATA_RACK", "a", Map.of("MACULA_GOSSIP_METADATA_ZONE", "a"))
 			.run((context) -> assertThat(lines(output, "is ignored")).hasSize(1));
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "first-half${unset}second-half", "first-half${my.key}second-half" })
-	void whenAnEmptyVariableOverridesASecretContainingAPlaceholderShouldNotLogTheSecret(String key,
+	void logMessageAboutAnEmptySecretVariableShouldNotRevealTheOverriddenSecret(String key,
 			CapturedOutput output) {
 		LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
 		logging.setLogLevel("io.macula", LogLevel.DEBUG);
