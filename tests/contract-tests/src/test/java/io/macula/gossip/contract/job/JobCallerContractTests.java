@@ -67,7 +67,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenTheLeaderGoesDownOnlyTheNewLeaderShouldRunLeaderOnlyNodeDownListeners(CapturedOutput output) {
+	void onlyTheNewLeaderShouldHandleTheNodeDownEventOfTheOldLeader(CapturedOutput output) {
 		List<ApplicationContext> instances = Stream.generate(() -> start(Departures.class))
 			.limit(3)
 			.collect(Collectors.toList());
@@ -91,7 +91,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenTheMulticasterIsAsynchronousShouldDeferOnlyListenersWithAnEventParameter(CapturedOutput output) {
+	void asyncListenerShouldWaitForTheElectionOnlyIfItHasAnEventParameter(CapturedOutput output) {
 		ApplicationContext first = start(Application.class);
 		ApplicationContext second = start(AsynchronousMulticaster.class);
 		NodeName name = Cluster.service(first).getNodeName();
@@ -106,7 +106,7 @@ class JobCallerContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void whenTheLeaderRestartsWithTheSameNameShouldSkipTheNodeDownListenerAndLogWhy(boolean survivorLeads,
+	void nodeDownListenerShouldBeSkippedIfTheOldLeaderHasAlreadyRestarted(boolean survivorLeads,
 			CapturedOutput output) {
 		ApplicationContext first = start(Application.class);
 		ApplicationContext second = start(Departures.class);
@@ -148,7 +148,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenAJobIsCalledDuringItsCatchUpRunShouldWarnOnlyIfADifferentJobsCallIsSkipped(CapturedOutput output)
+	void whenAnotherJobsCallIsSkippedDuringACatchUpRunShouldWarn(CapturedOutput output)
 			throws Exception {
 		ApplicationContext leader = start(Slow.class);
 		Slow job = leader.getBean(Slow.class);
@@ -170,13 +170,13 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenLeaderOnlyIsOnAGossipListenerMethodThatBypassesTheProxyShouldWarn(CapturedOutput output) {
+	void whenALeaderOnlyListenerBypassesTheSpringProxyShouldWarn(CapturedOutput output) {
 		start(Bypassed.class);
 		assertThat(Warnings.in(output)).singleElement().asString().contains("onNodeDown", "@EventListener");
 	}
 
 	@Test
-	void listenerDeferredUntilElectionShouldRunNestedCallsInlineWithoutBlockingOtherListeners() {
+	void listenerThatWaitsForTheElectionShouldNotBlockOtherListeners() {
 		ApplicationContext first = start(Application.class);
 		ApplicationContext second = this.cluster.startCandidate(Held.class, (beans) -> beans.registerBean(Work.class));
 		AvailabilityChangeEvent.publish(second, ReadinessState.REFUSING_TRAFFIC);

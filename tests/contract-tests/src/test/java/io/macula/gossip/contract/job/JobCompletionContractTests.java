@@ -118,7 +118,7 @@ class JobCompletionContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { CronJob.class, JobOnEveryInstance.class })
-	void whenAwaitTerminationIsSetAJobThatOutlastsTheShutdownPhaseShouldStillUseItsExecutor(Class<?> application) {
+	void awaitTerminationShouldKeepTheExecutorAvailableToALongRunningJob(Class<?> application) {
 		stopDuringTheJob(start(application, Scheduler.ONE_THREAD,
 				Stream.concat(AWAIT_BOTH.stream(), Stream.of("spring.lifecycle.timeout-per-shutdown-phase=100ms"))
 					.toList()));

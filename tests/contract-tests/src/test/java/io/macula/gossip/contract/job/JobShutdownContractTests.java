@@ -88,7 +88,7 @@ class JobShutdownContractTests {
 
 	@ParameterizedTest
 	@MethodSource("applications")
-	void whenAJobOutlastsTheShutdownTimeoutShouldInterruptItBeforeTheNextLeaderStartsIt(Class<?> application,
+	void shutdownTimeoutShouldInterruptAJobBeforeTheNextLeaderRunsIt(Class<?> application,
 			Scheduler scheduler, String property) {
 		ConfigurableApplicationContext leader = startBoth(application, scheduler, TIMEOUT, property,
 				"spring.task.scheduling.shutdown.await-termination-period=" + (property.contains("await") ? "2s" : ""));
@@ -119,7 +119,7 @@ class JobShutdownContractTests {
 	}
 
 	@Test
-	void whenAJobIgnoresTheShutdownInterruptTheNextLeaderShouldNotStartThatJob() {
+	void nextLeaderShouldNotStartAJobThatIsStillRunningOnTheOldLeader() {
 		this.stopping.interruptible = false;
 		ConfigurableApplicationContext leader = startBoth(CronJob.class, Scheduler.ONE_THREAD, TIMEOUT);
 		assertThat(timeToClose(leader)).isLessThan(LIMIT);
@@ -140,7 +140,7 @@ class JobShutdownContractTests {
 	}
 
 	@Test
-	void whenStartUpTaskDependsOnAnIdleExecutorShouldInterruptTheTaskBeforeDestroyingItsBean() {
+	void startUpTaskThatUsesAnExecutorShouldBeInterruptedBeforeItsBeanIsDestroyed() {
 		ConfigurableApplicationContext leader = this.cluster.startCandidate(TaskWithAnExecutor.class,
 				this.stopping::register);
 		Awaitility.await().until(() -> this.stopping.running.get() > 0);
@@ -161,7 +161,7 @@ class JobShutdownContractTests {
 	}
 
 	@Test
-	void stoppingInstancesShouldStillCountTowardsMinimumNodesForTheNextLeader() {
+	void instancesThatAreShuttingDownShouldStillCountTowardsTheElectionQuorum() {
 		String minimum = "macula.gossip.leader.minimum-nodes=2";
 		ConfigurableApplicationContext first = this.cluster.start(SlowToStop.class, this.stopping::register, minimum,
 				"spring.profiles.active=candidate");
@@ -173,7 +173,7 @@ class JobShutdownContractTests {
 	}
 
 	@Test
-	void whenAListenerAndAJobBothBlockShutdownInStandaloneModeShouldWaitForOnlyOneTimeout() {
+	void blockedListenerAndBlockedJobShouldShareOneShutdownTimeout() {
 		ConfigurableApplicationContext context = Alone.STANDALONE.start(SlowListener.class, this.stopping::register,
 				TIMEOUT);
 		Awaitility.await().until(() -> this.stopping.running.get() > 0);
