@@ -72,9 +72,9 @@ class ApplicationImportsTests {
 		}
 		used.retainAll(PUBLIC_TYPES.keySet());
 		assertThat(used).contains("GossipClusterBuilder", "GossipMessenger", "NodeUpEvent", "AtomTerm");
-		assertThat(used).allSatisfy(
-				(type) -> assertThat(PUBLIC_TYPES.get(type)).as("%s is used in the docs, so it must be public API", type)
-					.isIn(PACKAGES));
+		assertThat(used).allSatisfy((type) -> assertThat(PUBLIC_TYPES.get(type))
+			.as("%s is used in the docs, so it must be public API", type)
+			.isIn(PACKAGES));
 	}
 
 	@Test

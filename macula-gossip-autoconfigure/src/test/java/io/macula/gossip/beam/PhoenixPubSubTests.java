@@ -53,7 +53,8 @@ class PhoenixPubSubTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2 })
-	void javaAndElixirShouldExchangeBroadcastsWhenPubSubPoolSizesMatch(int pool, CapturedOutput output) throws Exception {
+	void javaAndElixirShouldExchangeBroadcastsWhenPubSubPoolSizesMatch(int pool, CapturedOutput output)
+			throws Exception {
 		ApplicationContext jvm = join(pool, "macula.gossip.phoenix.pool-size=" + pool);
 		Listeners listeners = jvm.getBean(Listeners.class);
 		this.cluster

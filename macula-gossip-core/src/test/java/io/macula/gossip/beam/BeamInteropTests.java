@@ -153,8 +153,8 @@ class BeamInteropTests {
 	@Tag("once")
 	@ParameterizedTest(name = "{0}, hidden {1}")
 	@CsvSource({ "MACULA, true", "MACULA, false", "LIBCLUSTER, true", "LIBCLUSTER, false" })
-	void restartedBeamNodeShouldBeReportedUpEvenBeforeItsFirstAnnouncement(Protocol protocol,
-			boolean hidden) throws Exception {
+	void restartedBeamNodeShouldBeReportedUpEvenBeforeItsFirstAnnouncement(Protocol protocol, boolean hidden)
+			throws Exception {
 		GossipClusterService jvm = jvm(protocol, "hush", hidden, this.cluster.epmdPort());
 		jvm.start();
 		BeamPeer.Settings settings = settings(protocol, "hush");

@@ -278,8 +278,7 @@ class LivenessPropertyTests {
 		 */
 		void failAllDials() {
 			for (int round = 0; !this.dials.isEmpty(); round++) {
-				assertThat(round).as("number of immediate redials in a row")
-					.isLessThan(2 * NODES);
+				assertThat(round).as("number of immediate redials in a row").isLessThan(2 * NODES);
 				List.copyOf(this.dials.keySet()).forEach((node) -> end(node, true));
 			}
 		}

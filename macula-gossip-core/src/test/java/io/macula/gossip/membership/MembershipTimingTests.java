@@ -76,7 +76,8 @@ class MembershipTimingTests {
 			many.tick(now);
 			lastTick = now;
 		}
-		assertThat(shortestGap).as("shortest time between two runs of failure detection, in ns").isEqualTo(millis * 1_000_000L);
+		assertThat(shortestGap).as("shortest time between two runs of failure detection, in ns")
+			.isEqualTo(millis * 1_000_000L);
 		assertThat(many.view().members()).hasSize(size).allMatch((member) -> member.state() == NodeState.DISCOVERED);
 	}
 
@@ -87,9 +88,7 @@ class MembershipTimingTests {
 		receiveAnnouncement(1);
 		this.membership.connectFailed(A, "refused", 1);
 		this.membership.tick(LIMITS.forgetAfter().toNanos());
-		assertThat(connects())
-			.as("the node is not redialled after the forget-after timeout has expired")
-			.isOne();
+		assertThat(connects()).as("the node is not redialled after the forget-after timeout has expired").isOne();
 		assertThat(this.membership.view().size())
 			.as("the node stays listed because it announced itself after the link closed")
 			.isOne();

@@ -201,8 +201,7 @@ class SimulatedClusterPropertyTests {
 	}
 
 	@Property(tries = 50, shrinking = ShrinkingMode.OFF)
-	void realNodesShouldStillJoinAfterAFloodOfFakeAnnouncements(@ForAll long seed,
-			@ForAll ConnectionMode mode) {
+	void realNodesShouldStillJoinAfterAFloodOfFakeAnnouncements(@ForAll long seed, @ForAll ConnectionMode mode) {
 		int size = size(seed);
 		ClusterSimulation cluster = new ClusterSimulation(size, mode, size - 1, seed,
 				(at, observer, subject, reason) -> {

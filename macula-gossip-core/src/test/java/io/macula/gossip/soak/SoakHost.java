@@ -14,7 +14,8 @@ import io.macula.gossip.testing.ChildProcess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A virtual host that runs several nodes of one cluster in a single process. It records the events that those nodes report.
+ * A virtual host that runs several nodes of one cluster in a single process. It records
+ * the events that those nodes report.
  */
 final class SoakHost implements AutoCloseable {
 

@@ -209,8 +209,8 @@ final class SoakScenario implements AutoCloseable {
 		else {
 			this.lateDueToStalls += late.size();
 			assertThat(unexcused)
-				.as("late membership events after '%s' (the last one took %d ms; the limit is %d ms)",
-						change, last, limit - since)
+				.as("late membership events after '%s' (the last one took %d ms; the limit is %d ms)", change, last,
+						limit - since)
 				.isEmpty();
 		}
 	}
@@ -225,9 +225,9 @@ final class SoakScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Return the unexpected down events since the last call, and clear all recorded events. A
-	 * down event is unexpected if {@code mayGoDown} rejects it, or if the node has
-	 * already reported the same peer as down in that period.
+	 * Return the unexpected down events since the last call, and clear all recorded
+	 * events. A down event is unexpected if {@code mayGoDown} rejects it, or if the node
+	 * has already reported the same peer as down in that period.
 	 * @param mayGoDown tests whether a down event is allowed, given the host numbers of
 	 * the observer and the subject
 	 * @return the unexpected down events

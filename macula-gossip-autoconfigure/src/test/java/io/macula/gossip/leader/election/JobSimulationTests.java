@@ -60,8 +60,7 @@ class JobSimulationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "20000,23000,0", "60000,33000,1" })
-	void renamedJobShouldWaitForTheOldJobToFinishOrForATimeout(long duration, long begin,
-			int warnings) {
+	void renamedJobShouldWaitForTheOldJobToFinishOrForATimeout(long duration, long begin, int warnings) {
 		SimulatedJob export = new SimulatedJob("export", SimulatedJob.Kind.FIXED_DELAY, 100_000, duration);
 		SimulatedInstance old = start(export);
 		SimulatedInstance renamed = start(export.renamed());
@@ -88,8 +87,7 @@ class JobSimulationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true,20000,1", "false,0,0" })
-	void newLeaderShouldDelayAnInterruptedJobUnlessThePreviousLeaderCrashed(boolean left, long skipped,
-			int warnings) {
+	void newLeaderShouldDelayAnInterruptedJobUnlessThePreviousLeaderCrashed(boolean left, long skipped, int warnings) {
 		SimulatedJob export = new SimulatedJob("export", SimulatedJob.Kind.CRON, 2_000, 600_000);
 		SimulatedInstance leader = start(export);
 		SimulatedInstance successor = start(export);

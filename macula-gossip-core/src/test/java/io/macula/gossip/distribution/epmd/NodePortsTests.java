@@ -101,8 +101,7 @@ class NodePortsTests {
 					.isThrownBy(() -> ports.find(other, "a", since, () -> false));
 			}
 			ports.find(HOST, "a", since, () -> false);
-			assertThat(requests(epmd, 2))
-				.as("an evicted host is treated as new, so it receives a second port look-up")
+			assertThat(requests(epmd, 2)).as("an evicted host is treated as new, so it receives a second port look-up")
 				.containsExactly("7a61", "7a61");
 		}
 	}

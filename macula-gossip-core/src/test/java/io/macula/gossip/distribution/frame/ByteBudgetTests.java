@@ -63,8 +63,7 @@ class ByteBudgetTests {
 		assertThat(second.resize(3, 1)).isFalse();
 		assertThat(second.resize(2, 0)).isTrue();
 		assertThat(this.budget.refusals()).isOne();
-		assertThat(this.one.raise(4)).as("another consumer can reserve the remaining bytes")
-			.isTrue();
+		assertThat(this.one.raise(4)).as("another consumer can reserve the remaining bytes").isTrue();
 		assertThat(this.budget.held()).isEqualTo(10);
 	}
 

@@ -85,8 +85,7 @@ class OutgoingFramesTests {
 			assertThat(frames.offer(new byte[] { i })).isTrue();
 		}
 		assertThat(frames.offerReply(new byte[] { 8 })).isTrue();
-		assertThat(frames.offerReply(new byte[] { 9 }))
-			.as("the full queue accepts one reply but refuses a second")
+		assertThat(frames.offerReply(new byte[] { 9 })).as("the full queue accepts one reply but refuses a second")
 			.isFalse();
 		assertThat(frames.offer(new byte[1])).isFalse();
 		for (byte i = 0; i < 9; i++) {
@@ -114,8 +113,7 @@ class OutgoingFramesTests {
 		this.frames.written(this.frames.poll());
 		this.frames.written(this.frames.poll());
 		assertThat(this.frames.poll()).isNull();
-		assertThat(this.frames.offer(new byte[10]))
-			.as("replaced frames do not count towards the queue's byte limit")
+		assertThat(this.frames.offer(new byte[10])).as("replaced frames do not count towards the queue's byte limit")
 			.isTrue();
 	}
 
@@ -243,8 +241,7 @@ class OutgoingFramesTests {
 		ByteBudget control = new ByteBudget(2 * 1024 * 1024);
 		OutgoingFrames one = new OutgoingFrames(10, 64 * 1024 * 1024, this.memory.account(), control.account());
 		int accepted = fillWithControl(one, new byte[1024 - FRAME]);
-		assertThat(accepted)
-			.as("one link can use only its own quota plus half of the shared memory")
+		assertThat(accepted).as("one link can use only its own quota plus half of the shared memory")
 			.isEqualTo(1024 + 16);
 		assertThat(control.held()).isEqualTo(1024 * 1024);
 		byte[] taken = one.poll();

@@ -75,9 +75,7 @@ class ProgressTrackingOutputTests {
 		});
 		writer.start();
 		Awaitility.await("the write of the first chunk blocks").until(() -> startedWrites.get() == 1);
-		assertThat(output.stalls())
-			.as("a write that has only just begun does not count as stalled")
-			.isZero();
+		assertThat(output.stalls()).as("a write that has only just begun does not count as stalled").isZero();
 		assertThat(output.stalls()).isOne();
 		assertThat(output.stalls()).isEqualTo(2);
 		assertThat(this.progressCalls).hasValue(0);

@@ -152,8 +152,7 @@ class HandshakeFloodTests {
 			try (RawLink link = open(a)) {
 				assertThat(a.next()).startsWith("up " + NAME);
 			}
-			assertThat(a.node().droppedHandshakes())
-				.as("no handshake is dropped once threads are available again")
+			assertThat(a.node().droppedHandshakes()).as("no handshake is dropped once threads are available again")
 				.isZero();
 		}
 	}

@@ -22,8 +22,7 @@ class SettingChecksTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "MACULA, 1500, 1500", "LIBCLUSTER, 1500, 5000", "LIBCLUSTER, 8000, 8000" })
-	void defaultTimeoutsShouldAllowForTheLongestGapBetweenAnnouncements(Protocol protocol, int interval,
-			int longest) {
+	void defaultTimeoutsShouldAllowForTheLongestGapBetweenAnnouncements(Protocol protocol, int interval, int longest) {
 		FailureDetection limits = SettingChecks
 			.membership(ConnectionMode.HEARTBEAT, Duration.ofMillis(interval), new FailureDetectionSettings(), protocol,
 					10, true)

@@ -184,8 +184,7 @@ class DialRuleTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "10.0.0.2, true", "10.0.0.3, false" })
-	void redialShouldHavePriorityOnlyIfTheNodeHasKeptItsAddress(String host, boolean priority)
-			throws Exception {
+	void redialShouldHavePriorityOnlyIfTheNodeHasKeptItsAddress(String host, boolean priority) throws Exception {
 		this.rule.linked(link(host, true));
 		this.challenges.responseReceived(challengeAndCreateResponse(), ANNOUNCING.getAddress());
 		assertThat(this.dialled.take()).returns(ANNOUNCING.getAddress(), Destination::address)

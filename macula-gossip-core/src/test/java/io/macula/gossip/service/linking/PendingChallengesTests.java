@@ -78,8 +78,7 @@ class PendingChallengesTests extends ChallengesFixture {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 7, 8, 9 })
-	void unansweredChallengeShouldBeRetriedWithEveryKeyOnEveryRoute(int keys)
-			throws Exception {
+	void unansweredChallengeShouldBeRetriedWithEveryKeyOnEveryRoute(int keys) throws Exception {
 		InetSocketAddress announcing = announce();
 		PendingChallenges challenges = challengesWithTestClock(KEYS.subList(0, keys), Duration.ofMillis(100));
 		challenges.challenge(NodeName.of("slow@127.0.0.1"), LOOPBACK, announcing, recordingCallback(challenges));

@@ -68,8 +68,7 @@ class UnicastReplyTests extends AbstractPeersTests {
 			sent.add(exchange(one, "10.0.0.1", other, "10.0.0.2", second * SECOND)
 					+ exchange(other, "10.0.0.2", one, "10.0.0.1", second * SECOND));
 		}
-		assertThat(sent.subList(0, 2))
-			.as("at first, the nodes send extra replies as well as announcements")
+		assertThat(sent.subList(0, 2)).as("at first, the nodes send extra replies as well as announcements")
 			.contains(3);
 		assertThat(sent.subList(3, 50)).containsOnly(2);
 		assertThat(sent.subList(50, 100))

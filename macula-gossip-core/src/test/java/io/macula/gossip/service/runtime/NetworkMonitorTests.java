@@ -94,8 +94,7 @@ class NetworkMonitorTests {
 		this.polls.acquire();
 		this.monitor.close();
 		this.polls.drainPermits();
-		assertThat(this.polls.tryAcquire(2, 1, TimeUnit.SECONDS))
-			.as("at most one more poll runs after close()")
+		assertThat(this.polls.tryAcquire(2, 1, TimeUnit.SECONDS)).as("at most one more poll runs after close()")
 			.isFalse();
 	}
 

@@ -122,8 +122,7 @@ class DiscoveryClientTests {
 	}
 
 	@Test
-	void loadBalancerShouldStillCacheInstancesFromOtherDiscoveryClients(
-			@Autowired ApplicationContext context) {
+	void loadBalancerShouldStillCacheInstancesFromOtherDiscoveryClients(@Autowired ApplicationContext context) {
 		LoadBalancerCacheManager caches = context.getBean(LoadBalancerCacheManager.class);
 		assertThat(this.loadBalancer.choose("billing").getPort()).isEqualTo(7000);
 		assertThat(caches.getCache(CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME).get("billing"))

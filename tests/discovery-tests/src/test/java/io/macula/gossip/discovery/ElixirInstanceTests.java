@@ -38,7 +38,8 @@ class ElixirInstanceTests {
 			""";
 
 	@Test
-	void elixirNodeThatPublishesItsNameAndPortShouldReceiveLoadBalancedRequests(@TempDir Path directory) throws Exception {
+	void elixirNodeThatPublishesItsNameAndPortShouldReceiveLoadBalancedRequests(@TempDir Path directory)
+			throws Exception {
 		String example = Pattern.compile("```elixir\\R(.*?)```", Pattern.DOTALL)
 			.matcher(Files.readString(Project.ROOT.resolve("docs/discovery.md")))
 			.results()

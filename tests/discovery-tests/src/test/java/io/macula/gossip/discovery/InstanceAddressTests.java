@@ -144,8 +144,8 @@ class InstanceAddressTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void refreshShouldLogTheNamesOfChangedPropertiesThatNeedARestart(@TempDir Path directory,
-			CapturedOutput output) throws IOException {
+	void refreshShouldLogTheNamesOfChangedPropertiesThatNeedARestart(@TempDir Path directory, CapturedOutput output)
+			throws IOException {
 		String unchanged = """
 				macula.gossip.accepted-secrets=${vault.next}
 				macula.gossip.node-name=n${random.int(1000000)}@127.0.0.1

@@ -59,8 +59,7 @@ final class Load implements AutoCloseable {
 		int start = outcomes().size();
 		Awaitility.await().atMost(1, TimeUnit.MINUTES).untilAsserted(() -> {
 			List<String> all = outcomes();
-			assertThat(all.size() - start)
-				.as("number of HTTP calls made since the wait began")
+			assertThat(all.size() - start).as("number of HTTP calls made since the wait began")
 				.isGreaterThanOrEqualTo(WINDOW);
 			assertThat(Set.copyOf(all.subList(all.size() - WINDOW, all.size()))).containsExactlyInAnyOrder(labels);
 		});

@@ -155,8 +155,8 @@ class MigrationTests {
 	}
 
 	@Test
-	void warDeploymentShouldBeDiscoverableIfItsPortIsConfigured(@TempDir Path directory,
-			CapturedOutput output) throws Exception {
+	void warDeploymentShouldBeDiscoverableIfItsPortIsConfigured(@TempDir Path directory, CapturedOutput output)
+			throws Exception {
 		DiscoveryClient discovery = this.applications.start("caller", Caller.class).getBean(DiscoveryClient.class);
 		int port = Loopback.freePort();
 		Tomcat tomcat = new Tomcat();

@@ -98,8 +98,7 @@ class ContainerNetworksIntegrationTests {
 		assertThat(this.alsoOnBoth.seen()).containsExactlyInAnyOrder(name + " is down: UNRESPONSIVE",
 				otherName + " is up");
 		String rightName = this.onRight.nodeName();
-		assertThat(this.onBoth.seenOf(rightName))
-			.as("a node reconnects to the other nodes after it changes its name")
+		assertThat(this.onBoth.seenOf(rightName)).as("a node reconnects to the other nodes after it changes its name")
 			.containsExactly(rightName + " is down: STOPPED", rightName + " is up");
 		for (SampleContainer other : List.of(this.onLeft, this.alsoOnBoth)) {
 			String linkedOverLeft = other.nodeName();

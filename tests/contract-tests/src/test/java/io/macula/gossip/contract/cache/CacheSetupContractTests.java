@@ -80,7 +80,8 @@ class CacheSetupContractTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.cache.cache-names=prices", "spring.cache.type=caffeine",
 			"spring.main.lazy-initialization=true" })
-	void whenDirectEvictionsPropertyIsUnsetShouldWarnAboutBeansThatInjectACacheManager(String property, CapturedOutput output) {
+	void whenDirectEvictionsPropertyIsUnsetShouldWarnAboutBeansThatInjectACacheManager(String property,
+			CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Users.class, ALL, property,
 				"management.endpoints.web.exposure.include=*");
 		assertThat(Warnings.in(output)).singleElement()
@@ -239,8 +240,7 @@ class CacheSetupContractTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.cache.type=caffeine", "spring.cache.type=simple",
 			"spring.main.lazy-initialization=true" })
-	void clearingAllCachesShouldAlsoClearCachesThatOnlyTheReceiverHasUsed(String property,
-			CapturedOutput output) {
+	void clearingAllCachesShouldAlsoClearCachesThatOnlyTheReceiverHasUsed(String property, CapturedOutput output) {
 		String[] properties = { PRICES + ",usres", DIRECT, property };
 		CacheManager manager = this.cluster.start(Annotated.class, this.cluster::control, properties)
 			.getBean("cacheManager", CacheManager.class);
@@ -260,8 +260,7 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "*,1", "'*,prices',0" })
-	void whenWildcardMatchesACustomCacheImplementationShouldWarn(String names, int warnings,
-			CapturedOutput output) {
+	void whenWildcardMatchesACustomCacheImplementationShouldWarn(String names, int warnings, CapturedOutput output) {
 		ApplicationContext context = start(managerOf(new Traced(new CaffeineCacheManager().getCache("prices"))),
 				"macula.gossip.cache.names=" + names);
 		Way.CACHE_EVICT.evict(context, prices(context), "a");

@@ -30,7 +30,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for a node whose EPMD port is taken by another program. A node with no other members is healthy, unless a setting such as {@code erlang-nodes} requires EPMD. The log and the Actuator endpoint explain the cause and the fix.
+ * Tests for a node whose EPMD port is taken by another program. A node with no other
+ * members is healthy, unless a setting such as {@code erlang-nodes} requires EPMD. The
+ * log and the Actuator endpoint explain the cause and the fix.
  */
 @Tag("slow")
 @Tag("gate")

@@ -179,8 +179,8 @@ class InMemoryFirstClusterContractTests {
 			PORT,          45900 # a comment,   45900,               0
 			SECRET,        hush,                another,             1
 			""")
-	void whenFileAndEnvironmentGiveAVariableDifferentValuesShouldWarn(String variable, String inFile,
-			String exported, int lines, CapturedOutput output) {
+	void whenFileAndEnvironmentGiveAVariableDifferentValuesShouldWarn(String variable, String inFile, String exported,
+			int lines, CapturedOutput output) {
 		withVariable(variable, exported, Map.of("MACULA_GOSSIP_" + variable, inFile)).run((context) -> {
 			assertThat(context).hasNotFailed();
 			assertThat(lines(output, "is ignored")).hasSize(lines);
@@ -195,8 +195,7 @@ class InMemoryFirstClusterContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "first-half${unset}second-half", "first-half${my.key}second-half" })
-	void logMessageAboutAnEmptySecretVariableShouldNotRevealTheOverriddenSecret(String key,
-			CapturedOutput output) {
+	void logMessageAboutAnEmptySecretVariableShouldNotRevealTheOverriddenSecret(String key, CapturedOutput output) {
 		LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
 		logging.setLogLevel("io.macula", LogLevel.DEBUG);
 		try {

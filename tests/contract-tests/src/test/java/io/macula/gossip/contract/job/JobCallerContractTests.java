@@ -148,8 +148,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenAnotherJobsCallIsSkippedDuringACatchUpRunShouldWarn(CapturedOutput output)
-			throws Exception {
+	void whenAnotherJobsCallIsSkippedDuringACatchUpRunShouldWarn(CapturedOutput output) throws Exception {
 		ApplicationContext leader = start(Slow.class);
 		Slow job = leader.getBean(Slow.class);
 		try {

@@ -88,8 +88,8 @@ class JobShutdownContractTests {
 
 	@ParameterizedTest
 	@MethodSource("applications")
-	void shutdownTimeoutShouldInterruptAJobBeforeTheNextLeaderRunsIt(Class<?> application,
-			Scheduler scheduler, String property) {
+	void shutdownTimeoutShouldInterruptAJobBeforeTheNextLeaderRunsIt(Class<?> application, Scheduler scheduler,
+			String property) {
 		ConfigurableApplicationContext leader = startBoth(application, scheduler, TIMEOUT, property,
 				"spring.task.scheduling.shutdown.await-termination-period=" + (property.contains("await") ? "2s" : ""));
 		assertThat(timeToClose(leader)).isLessThan(LIMIT);

@@ -49,8 +49,8 @@ class HibernateCacheTests {
 
 	@ParameterizedTest
 	@CsvSource({ "'articles,prices',true", "'articles,prices',false", "*,true", "*,false" })
-	void hibernateCacheRegionShouldBeReportedAsNotCoveredByClusterEviction(String names,
-			boolean springKnowsIt, CapturedOutput output) {
+	void hibernateCacheRegionShouldBeReportedAsNotCoveredByClusterEviction(String names, boolean springKnowsIt,
+			CapturedOutput output) {
 		GossipEndpoint.ClusterDescriptor described = this.cluster
 			.start("orders", Articles.class, "macula.gossip.cache.names=" + names, "predefined=" + springKnowsIt,
 					"macula.gossip.cache.direct-evictions=true", "spring.autoconfigure.exclude=",

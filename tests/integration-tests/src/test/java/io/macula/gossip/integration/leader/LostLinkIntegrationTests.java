@@ -94,8 +94,7 @@ class LostLinkIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "macula", "libcluster" })
-	void followerInAnOpenClusterShouldTakeOverAfterALeaderCrashButNotAfterALinkReset(String protocol)
-			throws Exception {
+	void followerInAnOpenClusterShouldTakeOverAfterALeaderCrashButNotAfterALinkReset(String protocol) throws Exception {
 		String[] open = { LEADER, DEBUG, "macula.gossip.trust-open-cluster=true",
 				"macula.gossip.protocol=" + protocol };
 		Instance leader = this.cluster.launchOpen(this.lan, 1, open);

@@ -83,8 +83,7 @@ class QuartzRecipeTests {
 	}
 
 	@Test
-	void followerShouldPauseAndResumeAnInMemoryQuartzJobByPublishingAnEvent()
-			throws SchedulerException {
+	void followerShouldPauseAndResumeAnInMemoryQuartzJobByPublishingAnEvent() throws SchedulerException {
 		ApplicationContext leader = startInMemory("first");
 		ApplicationContext follower = startInMemory("second");
 		assertThat(leader.getBean(Leadership.class).isLeader()).isTrue();

@@ -23,8 +23,8 @@ class HealthIntegrationTests {
 	@ParameterizedTest
 	@CsvSource({ "input,'',do not loop back,do not loop back,DOWN",
 			"output,10.77.0.2,cannot be sent,Announcing on,UP" })
-	void healthOfAConnectedNodeShouldStayUpWhenAFirewallDropsMulticast(String hook, String peers,
-			String problem, String warning, String alone) throws Exception {
+	void healthOfAConnectedNodeShouldStayUpWhenAFirewallDropsMulticast(String hook, String peers, String problem,
+			String warning, String alone) throws Exception {
 		try (Lan lan = new Lan(2); Cluster cluster = new Cluster()) {
 			Instance filtered = cluster.launch(lan, 1, "macula.gossip.peers=" + peers);
 			Instance other = cluster.launch(lan, 2);
