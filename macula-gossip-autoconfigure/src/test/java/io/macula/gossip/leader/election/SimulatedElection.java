@@ -24,8 +24,9 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.impl.NoOpLog;
 
 /**
- * Runs {@link ElectionLoop} on nodes whose links, messages and pauses are simulated in
- * steps of 50 ms. The two ends of a link notice a change at different times.
+ * Simulates a cluster in which each node runs an {@link ElectionLoop}. Simulated time
+ * advances in steps of 50 ms. When a link opens or closes, its two nodes may notice the
+ * change at different times.
  */
 final class SimulatedElection {
 
@@ -52,7 +53,9 @@ final class SimulatedElection {
 
 	private int names;
 
-	/** The number of calls that the nodes have made. */
+	/**
+	 * The total number of election requests that the nodes have sent to each other.
+	 */
 	int calls;
 
 	/** Whether the nodes are configured with unicast peers. */
@@ -76,12 +79,13 @@ final class SimulatedElection {
 	int delaySteps = 4;
 
 	/**
-	 * The announcement interval of the nodes that join from now on.
+	 * The announcement interval. A change affects only nodes that join later.
 	 */
 	Duration interval = Duration.ofMillis(1500);
 
 	/**
-	 * The link timeout of the nodes that join from now on.
+	 * The time after which a silent link is closed. A change affects only nodes that join
+	 * later.
 	 */
 	Duration timeout = Duration.ofSeconds(5);
 
@@ -120,7 +124,8 @@ final class SimulatedElection {
 	}
 
 	/**
-	 * Return the nodes that lead, or are still finishing their jobs.
+	 * Return the nodes that are leaders, and the former leaders that are still finishing
+	 * their jobs.
 	 */
 	List<Node> working() {
 		return this.nodes.stream().filter((node) -> node.candidate.election().claim().leading()).toList();
@@ -258,8 +263,8 @@ final class SimulatedElection {
 			boolean closed = !this.nodes.contains(other) || !other.name.equals(node.links.get(other).name());
 			if (silence > node.silentSteps || (closed && this.random.nextBoolean())) {
 				node.unlink(other, !closed);
-				// A paused node cannot time out the link, so it must see the link as
-				// closed by the remote node
+				// If the other node is paused, it cannot detect a timeout itself. It sees
+				// a closed connection instead.
 				other.unlink(node, !closed && !other.isPaused());
 			}
 		}
@@ -291,7 +296,8 @@ final class SimulatedElection {
 	}
 
 	/**
-	 * A simulated node. It replaces {@link ElectionRunner} and the cluster service.
+	 * A simulated node, which stands in for both {@link ElectionRunner} and the cluster
+	 * service.
 	 */
 	final class Node implements ClusterState, ElectionJobGate.Runner, Candidate.Listeners {
 
@@ -475,8 +481,8 @@ final class SimulatedElection {
 
 		@Override
 		public void awaitPauseCheck() {
-			// Nothing to wait for: SimulatedInstance starts no job while a resumed leader
-			// is unsure whether it still leads
+			// Nothing to wait for: after a pause, SimulatedInstance itself holds back
+			// jobs until the node knows whether it is still the leader
 		}
 
 		@Override
@@ -517,8 +523,8 @@ final class SimulatedElection {
 		}
 
 		/**
-		 * Close the links, and join again under another name, as after a change of
-		 * address.
+		 * Simulate a change of address: close all links, and rejoin under a new name
+		 * after the given number of steps.
 		 */
 		void rename(int steps) {
 			this.links.clear();

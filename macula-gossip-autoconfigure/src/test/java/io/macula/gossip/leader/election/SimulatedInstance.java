@@ -16,8 +16,8 @@ import io.macula.gossip.leader.job.NodeDown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * An application instance on a simulated node. It calls its jobs as Spring does, and
- * {@link LeaderJobs} decides whether each call runs.
+ * An application instance on a simulated node. The instance triggers its jobs as Spring
+ * does, and {@link LeaderJobs} decides whether to run or skip each triggered job.
  */
 final class SimulatedInstance {
 
@@ -27,7 +27,10 @@ final class SimulatedInstance {
 
 	final List<Run> runs = new ArrayList<>();
 
-	/** The nodes for which the {@link LeaderOnly} node-down listener has run. */
+	/**
+	 * The names of the nodes that were reported as down to the {@link LeaderOnly}
+	 * listener.
+	 */
 	final List<NodeName> released = new ArrayList<>();
 
 	final long startedAt;
@@ -76,7 +79,7 @@ final class SimulatedInstance {
 	void nodeDown(NodeName name) {
 		Runnable run = () -> {
 			assertThat(this.node.isLeader() && !this.node.isLinked(name))
-				.as("the node-down listener runs on %s only while that node is the leader and %s is disconnected",
+				.as("node %s runs its node-down listener only if it is the leader and has no link to node %s",
 						this.node, name)
 				.isTrue();
 			this.released.add(name);

@@ -14,10 +14,10 @@ import org.springframework.scheduling.support.CronExpression;
 /**
  * A simulated scheduled job or start-up task. Times are in milliseconds.
  *
- * @param work identifies the job's work, and stays the same when a deployment renames the
- * job
- * @param period the time between runs; for a cron job, a whole number of seconds that
- * divides a minute
+ * @param work a stable identifier of the job, which does not change when a deployment
+ * renames the job
+ * @param period the time between runs. For a cron job, the period must be a whole number
+ * of seconds that is a divisor of 60.
  */
 record SimulatedJob(String name, String work, Kind kind, long period, long duration) {
 
