@@ -23,8 +23,8 @@ import org.junit.platform.commons.support.ReflectionSupport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Feeds hostile inputs to every parser that has a fuzz test, without using the fuzzer.
- * Each input must be parsed within {@link #MAX_PARSE_TIME}.
+ * Feeds hostile inputs to every parser that has a fuzz test. The inputs are generated
+ * without a fuzzer. Each input must be parsed within {@link #MAX_PARSE_TIME}.
  */
 @Timeout(value = 3, unit = TimeUnit.HOURS)
 @Tag("slow")
@@ -48,7 +48,7 @@ class HostileInputTests {
 	private static final Duration LIMIT = LONG_RUN ? Duration.ofHours(2) : Duration.ofMinutes(2);
 
 	@Test
-	void whenInputIsHostileShouldParseInBoundedTime() throws Exception {
+	void everyParserShouldHandleHostileInputWithinTheTimeLimit() throws Exception {
 		List<Class<?>> targets = ReflectionSupport.findAllClassesInPackage("io.macula.gossip", (type) -> true,
 				(name) -> name.endsWith("FuzzTests"));
 		assertThat(targets).hasSize(14);

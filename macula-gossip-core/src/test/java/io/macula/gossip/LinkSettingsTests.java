@@ -52,7 +52,7 @@ class LinkSettingsTests {
 	}
 
 	@Test
-	void copyShouldHaveTheSameValuesAndIgnoreLaterChangesToTheOriginal() throws Exception {
+	void copyConstructorShouldCreateAnIndependentCopy() throws Exception {
 		LinkSettings settings = new LinkSettings();
 		LinkTls tls = new LinkTls(SSLContext.getDefault());
 		settings.setCookie("cookie");
