@@ -28,7 +28,7 @@ class ChallengeFormatTests {
 	private final ChallengeFormat format = new ChallengeFormat(List.of(this.key));
 
 	@Test
-	void responseShouldIncludeTheTlsFlagOnlyIfTheChallengerSupportsIt() {
+	void responseShouldIncludeTheTlsFlagOnlyIfTheChallengerUnderstandsThatFlag() {
 		Decoded.Challenge challenge = (Decoded.Challenge) decode(this.format,
 				this.format.challenge(NODE, ChallengeFormat.newNonce(), 0));
 		byte[] response = this.format.response(challenge, 4711, 17, true);
@@ -72,7 +72,7 @@ class ChallengeFormatTests {
 	}
 
 	@Test
-	void challengeAndResponseShouldHaveTheSameSizeAndBeHarmlessToBeamNodes() {
+	void responseShouldHaveTheSameSizeAsTheChallenge() {
 		for (NodeName name : List.of(NODE, NodeName.of("-+@h"), NodeName.of("\u00e9@h"),
 				NodeName.of("\ud83d\ude00".repeat(253) + "@h"))) {
 			byte[] challenge = this.format.challenge(name, NONCE, 0);

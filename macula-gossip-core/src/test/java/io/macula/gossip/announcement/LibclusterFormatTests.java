@@ -97,7 +97,7 @@ class LibclusterFormatTests {
 	}
 
 	@Test
-	void shouldCacheOnlyUnencryptedAnnouncements() {
+	void decoderShouldCacheAnnouncementsOnlyWhenTheyAreUnencrypted() {
 		AnnouncementDecoder decoder = this.open.newDecoder();
 		byte[] datagram = this.open.announcement(NODE);
 		Decoded first = decoder.decode(datagram, datagram.length);
@@ -122,14 +122,14 @@ class LibclusterFormatTests {
 	}
 
 	@Test
-	void whenSecretIsRotatedShouldAcceptOldSecretAndSendWithNewOne() {
+	void announcementsShouldRemainReadableDuringSecretRotation() {
 		LibclusterFormat during = format("new", "my-secret");
 		assertThat(decode(during, this.encrypted.announcement(NODE))).isEqualTo(new Decoded.Announcement(NODE, 0));
 		assertThat(decode(format("new"), during.announcement(NODE))).isEqualTo(new Decoded.Announcement(NODE, 0));
 	}
 
 	@Test
-	void whenPayloadIsNotAMapWithOneValidNodeNameShouldRejectItAsMalformed() {
+	void decoderShouldRejectMalformedPayloads() {
 		assertMalformed(131, 116, 0, 0, 0, 0);
 		assertMalformed(131, 116, 0, 0, 0, 2, 119, 4, 'n', 'o', 'd', 'e', 119, 3, 'a', '@', 'b');
 		assertMalformed(131, 116, 0, 0, 0, 1, 119, 4, 'n', 'o', 'd', 'x', 119, 3, 'a', '@', 'b');

@@ -88,7 +88,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void whenAnyBitOfSignedDatagramIsFlippedShouldDetectIt() {
+	void decoderShouldRejectASignedDatagramWithAFlippedBit() {
 		byte[] datagram = this.signed.announcement(NODE);
 		Decoded accepted = new Decoded.Announcement(NODE, 0);
 		for (int bit = 0; bit < datagram.length * 8; bit++) {
@@ -105,7 +105,7 @@ class MaculaFormatTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "|", "MACULA_GOSSIP", "heartbeat::x", "macula_gossip:a@b", "MACULA_FAREWELL" })
-	void whenPrefixIsUnknownShouldRejectDatagramAsBelongingToAnotherProtocol(String text) {
+	void decoderShouldRejectADatagramWithAnUnknownPrefix(String text) {
 		assertThat(decode(this.open, bytes(text))).isEqualTo(Decoded.Refusal.FOREIGN);
 		assertThat(decode(this.signed, bytes(text))).isEqualTo(Decoded.Refusal.FOREIGN);
 	}
@@ -153,7 +153,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void leaveMessageShouldAllowEighteenDigitTimestamp() {
+	void decoderShouldAcceptALeaveMessageWithAnEighteenDigitTimestamp() {
 		assertThat(decode(this.open, bytes("MACULA_FAREWELL:a@b#123456789012345678")))
 			.isEqualTo(new Decoded.Leave(NodeName.of("a@b"), 123_456_789_012_345_678L));
 	}
@@ -172,7 +172,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void whenNameContainsSeparatorShouldDecodeLeaveMessage() {
+	void leaveMessageShouldRoundTripWhenTheNodeNameContainsAHashSign() {
 		NodeName name = NodeName.of("a#1@host#2");
 		assertThat(decode(this.signed, this.signed.leave(name, 7))).isEqualTo(new Decoded.Leave(name, 7));
 		assertThat(decode(this.open, this.open.leave(name, 7))).isEqualTo(new Decoded.Leave(name, 7));
@@ -186,14 +186,17 @@ class MaculaFormatTests {
 		assertThat(decode(this.open, leaveMessage)).isEqualTo(new Decoded.Leave(name, 1_790_000_000_123L));
 	}
 
+	/**
+	 * A pipe character in a leave message would crash Macula's Erlang implementation.
+	 */
 	@Test
-	void leaveMessagesShouldNotContainThePipeCharacterThatCrashesErlangNodes() {
+	void leaveMessagesShouldNotContainAPipeCharacter() {
 		assertThat(this.signed.leave(NODE, System.currentTimeMillis())).doesNotContain((byte) '|');
 		assertThat(this.open.leave(NODE, System.currentTimeMillis())).doesNotContain((byte) '|');
 	}
 
 	@Test
-	void whenSecretIsRotatedShouldAcceptOldSecretAndSignWithNewOne() {
+	void announcementsShouldRemainValidDuringSecretRotation() {
 		MaculaFormat before = format("old");
 		MaculaFormat during = format("new", "old");
 		MaculaFormat after = format("new");
