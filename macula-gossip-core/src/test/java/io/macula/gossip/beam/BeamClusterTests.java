@@ -67,7 +67,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void whenPeerIsAnElixirNodeShouldLinkAndAnswerItsPing() throws Exception {
+	void jvmNodeShouldAnswerAPingFromAnElixirNode() throws Exception {
 		GossipClusterService jvm = jvm("libcluster", "hush", "cookie");
 		start(jvm);
 		try (BeamPeer elixir = BeamPeer.elixir(directory, BEAM, settings("libcluster", "hush"))) {
@@ -102,7 +102,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void whenEncryptionIsRequiredShouldRefuseABeamNodeWithAnExplanation() throws Exception {
+	void jvmNodeShouldRefuseABeamNodeWhenEncryptionIsRequired() throws Exception {
 		GossipClusterService jvm = this.cluster.node(JVM,
 				(builder) -> links(builder, "cookie").links((links) -> links.setEncryption(Encryption.REQUIRED)));
 		start(jvm);
@@ -129,7 +129,7 @@ class BeamClusterTests {
 
 	@ParameterizedTest
 	@CsvSource({ "macula, '', true", "macula, hush, false", "libcluster, hush, true" })
-	void whenBeamNodeDisconnectsAndNeverRedialsShouldReconnectFromTheJvmSide(String format, String secret,
+	void jvmNodeShouldReconnectWhenTheBeamNodeDoesNotRedial(String format, String secret,
 			boolean hidden) throws Exception {
 		GossipClusterService jvm = jvm(format, secret, "cookie", (links) -> links.setHidden(hidden));
 		start(jvm);
@@ -145,7 +145,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void whenBeamNodeIgnoresChallengesShouldWaitForItToReconnect() throws Exception {
+	void jvmNodeShouldNotRedialABeamNodeThatIgnoresChallenges() throws Exception {
 		GossipClusterService jvm = jvm("macula", "hush", "cookie",
 				(links) -> links.setConnectTo(ConnectTo.PROVEN_EACH_TIME));
 		start(jvm);
@@ -162,8 +162,8 @@ class BeamClusterTests {
 	}
 
 	/**
-	 * Start a BEAM node, wait until it has linked to the JVM node, and then stop it from
-	 * dialling again.
+	 * Start a BEAM node and wait until it has linked to the JVM node. Then disable
+	 * redialling on the BEAM node.
 	 */
 	private BeamPeer startLinkedPeerThatNeverRedials(GossipClusterService jvm, String format, String secret) {
 		BeamPeer beam = BeamPeer.erlang(directory, BEAM, settings(format, secret));
@@ -174,7 +174,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void beamNodeShouldStayUpDuringAShortPauseAndGoDownDuringALongOne() throws Exception {
+	void pausedBeamNodeShouldBeReportedDownOnlyWhenThePauseIsLong() throws Exception {
 		GossipClusterService jvm = this.cluster.node(JVM,
 				(builder) -> links(builder, "cookie").interval(Duration.ofMillis(1500)).listener(this.recorder));
 		start(jvm);
@@ -200,7 +200,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void whenPeersArePausedForThreeSecondsUnderFullLoadShouldReportNoNodeDown() throws Exception {
+	void remoteNodesShouldStayUpWhenTheyPauseBrieflyUnderHeavyLoad() throws Exception {
 		GossipClusterService jvm = this.cluster.node(JVM,
 				(builder) -> links(builder, "cookie").interval(Duration.ofMillis(1500)).listener(this.recorder));
 		start(jvm);
@@ -232,7 +232,7 @@ class BeamClusterTests {
 	}
 
 	/**
-	 * Send messages as fast as possible while the flag is set.
+	 * Send messages as fast as possible while {@code sending} is true.
 	 * @return whether any message was refused
 	 */
 	private static boolean sendLoad(GossipClusterService from, NodeName to, AtomicBoolean sending) {

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for BEAM nodes with short names or without EPMD, on another host.
+ * Tests for linking to a BEAM node on another host. The BEAM node either has a short name
+ * ({@code -sname}) or runs without EPMD.
  */
 @Tag("slow")
 @Tag("once")
@@ -53,7 +54,7 @@ class BeamDeploymentTests {
 	}
 
 	@Test
-	void whenBeamNodeHasAShortNameShouldLinkOnlyAfterAdvertisedHostIsSet() throws Exception {
+	void jvmNodeShouldNeedAnAdvertisedHostToLinkToABeamNodeWithAShortName() throws Exception {
 		List<String> epmd = new ArrayList<>(this.lan.command(2));
 		epmd.add("epmd");
 		try (ChildProcess daemon = new ChildProcess(new ProcessBuilder(epmd))) {
@@ -74,7 +75,7 @@ class BeamDeploymentTests {
 	}
 
 	@Test
-	void whenBeamNodeHasNoEpmdShouldLinkOnlyAfterAMatchingLinkPortIsSet() throws Exception {
+	void jvmNodeShouldNeedTheSameLinkPortAsABeamNodeThatHasNoEpmd() throws Exception {
 		try (BeamPeer beam = BeamPeer.onHost(this.directory, this.lan, 2, "-name", "app@10.77.0.2", "-erl_epmd_port",
 				"6789")) {
 			JvmPeer randomPort = this.lan.start(1, "secret=hush");

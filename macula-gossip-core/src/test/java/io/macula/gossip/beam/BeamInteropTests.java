@@ -35,9 +35,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a JVM node and a BEAM node detect each other's joins and departures. The
- * BEAM node behaves like Macula or libcluster. The tests cover both formats, with and
- * without a secret, and with a hidden and a visible JVM node.
+ * Tests that a JVM node and a BEAM node each notice when the other node joins or leaves.
+ * The tests run with both announcement formats, Macula and libcluster. They also vary
+ * whether a secret is set, and whether the JVM node is a hidden Erlang node.
  */
 @RequiresBeam
 @Timeout(120)
@@ -51,7 +51,8 @@ class BeamInteropTests {
 	private static final Duration INTERVAL = Duration.ofMillis(1500);
 
 	/**
-	 * Maximum time to reconnect: 1.5 intervals, plus a margin for a busy machine.
+	 * Maximum time to reconnect: 1.5 announcement intervals, plus a margin for a busy
+	 * machine.
 	 */
 	private static final Duration RECONNECT_TIME = INTERVAL.multipliedBy(3).dividedBy(2).plusSeconds(2);
 
@@ -113,9 +114,9 @@ class BeamInteropTests {
 	}
 
 	/**
-	 * The nodes connect through TCP relays, so that the test can reset their connections.
-	 * Each node has its own EPMD, which returns the relay's port as the port of the other
-	 * node.
+	 * The two nodes connect through TCP relays, so that the test can reset the
+	 * connection. Each node has its own EPMD. When a node looks up the other node, that
+	 * EPMD returns the port of a relay.
 	 */
 	@Tag("once")
 	@ParameterizedTest(name = "{0}, hidden {1}")
@@ -174,7 +175,7 @@ class BeamInteropTests {
 	@Tag("once")
 	@ParameterizedTest(name = "{0}, secret \"{1}\", hidden {2}")
 	@MethodSource("clustersWhereBeamNodeRedials")
-	void whenJvmNodeRestartsAfterAKillOrAStopShouldRelinkWithTheBeamNode(Protocol protocol, String secret,
+	void jvmNodeShouldReconnectToTheBeamNodeWhenTheJvmRestarts(Protocol protocol, String secret,
 			boolean hidden) throws Exception {
 		GossipClusterService other = other(protocol);
 		other.start();
@@ -216,12 +217,13 @@ class BeamInteropTests {
 	}
 
 	/**
-	 * The test runs the Erlang calls with which Macula verifies a signature. Macula
-	 * catches no exception there, so a datagram that made a call throw would crash
-	 * Macula's gossip process.
+	 * Without a secret, a JVM node sends its port in the signature field. This test
+	 * passes such an announcement to the Erlang functions that Macula uses to verify
+	 * signatures. The functions must not throw, because an exception would crash Macula's
+	 * gossip process.
 	 */
 	@Test
-	void announcementWithAPortShouldNotCrashTheSignatureCheckOnABeamNode() throws Exception {
+	void beamNodeShouldNotCrashWhenTheSignatureFieldContainsAPort() throws Exception {
 		// Start a node that provides the embedded EPMD
 		other(Protocol.MACULA).start();
 		byte[] datagram = new MaculaFormat(List.of(), 1).announcement(JVM, 45_892);
@@ -242,8 +244,8 @@ class BeamInteropTests {
 	}
 
 	/**
-	 * Wait until the JVM process and the BEAM node see each other as up. The time limit
-	 * starts when the process reports that it is ready.
+	 * Wait until the JVM node and the BEAM node see each other as up. The time limit for
+	 * this starts when the JVM node reports that it is ready.
 	 */
 	private static void awaitUp(JvmPeer jvm, BeamPeer beam, String... changes) {
 		within(30).until(jvm::isReady);
@@ -276,8 +278,8 @@ class BeamInteropTests {
 	}
 
 	/**
-	 * Create a node of another cluster, which keeps the embedded EPMD running while the
-	 * tested nodes restart.
+	 * Create a node that belongs to a separate cluster. Its purpose is to keep the
+	 * embedded EPMD running while the nodes under test restart.
 	 */
 	private GossipClusterService other(Protocol protocol) {
 		return this.cluster.node("other@127.0.0.1",

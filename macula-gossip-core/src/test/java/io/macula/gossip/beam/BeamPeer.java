@@ -11,10 +11,13 @@ import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Project;
 
 /**
- * A live Erlang or Elixir node on 127.0.0.1 that announces itself, dials the nodes that
- * it discovers and reports membership changes. See {@code gossip_peer.erl}. It starts no
- * EPMD, so a JVM node of the test must embed one. It prints {@code up name},
- * {@code down name}, {@code => value} and {@code got message}.
+ * A real Erlang or Elixir node on 127.0.0.1 that runs {@code gossip_peer.erl}. The node
+ * announces itself and dials the nodes that it discovers. It does not start EPMD, so the
+ * test must start a JVM node with an embedded EPMD.
+ * <p>
+ * The node prints {@code up <name>} or {@code down <name>} for each membership change,
+ * {@code => <value>} for each expression that the test sends, and {@code got <message>}
+ * for each message that it receives.
  */
 final class BeamPeer extends ChildProcess {
 
@@ -41,8 +44,9 @@ final class BeamPeer extends ChildProcess {
 	}
 
 	/**
-	 * Start a node with the secret {@code hush} on a host of a LAN. The node resolves
-	 * host names with the {@code inetrc} file in the given directory.
+	 * Start a BEAM node on the given host of the test network. The node uses {@code hush}
+	 * as its secret. It resolves host names with the {@code inetrc} file in the given
+	 * directory.
 	 */
 	static BeamPeer onHost(Path directory, HostLan lan, int host, String... options) {
 		List<String> command = new ArrayList<>(lan.command(host));
@@ -63,8 +67,8 @@ final class BeamPeer extends ChildProcess {
 	}
 
 	/**
-	 * Return the {@code up name} and {@code down name} lines that this peer printed for a
-	 * node, in order.
+	 * Return the {@code up} and {@code down} lines that this BEAM node has printed about
+	 * the given node, in order.
 	 */
 	List<String> seen(String node) {
 		return lines().stream().filter((line) -> line.equals("up " + node) || line.equals("down " + node)).toList();
@@ -85,7 +89,7 @@ final class BeamPeer extends ChildProcess {
 	}
 
 	/**
-	 * The settings of a peer.
+	 * The gossip and connection settings of a BEAM node.
 	 */
 	record Settings(String format, String group, int port, String secret, String cookie, int epmdPort) {
 

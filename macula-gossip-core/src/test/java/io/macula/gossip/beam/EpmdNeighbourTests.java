@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for an unrelated Erlang node that registers with the embedded EPMD.
+ * Tests for an Erlang node that is not part of the cluster but registers with the
+ * embedded EPMD.
  */
 @Tag("slow")
 @Tag("once")

@@ -53,7 +53,7 @@ class MeshTests {
 	}
 
 	@Test
-	void whenNodesRestartOneByOneShouldReportEachDownAndUpEventExactlyOnce() throws Exception {
+	void nodesShouldReportEachEventExactlyOnceDuringARollingRestart() throws Exception {
 		start(0);
 		await(() -> this.jvms.get(0).isReady());
 		for (int i = 1; i < JVM_NODES; i++) {
@@ -84,7 +84,7 @@ class MeshTests {
 				String name = name(i);
 				if (!name.equals(neverRestarted.name())) {
 					assertThat(neverRestarted.seen(name))
-						.as("up and down events reported by node %s, which was never restarted", neverRestarted.name())
+						.as("up and down events reported by a node that was never restarted (%s)", neverRestarted.name())
 						.isEqualTo((i < RESTARTS) ? List.of("up " + name, "down LINK_CLOSED " + name, "up " + name)
 								: List.of("up " + name));
 				}
