@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the other nodes notice within a second when a node's process joins, stops,
- * is killed or restarts under the same name. The nodes use the default announcement
- * interval, because detecting these changes does not depend on a timeout.
+ * Tests that a cluster notices within a second when a node joins, stops, is killed or
+ * restarts. The nodes use the default announcement interval. A shorter interval is
+ * unnecessary, because these changes are not detected by a timeout.
  */
 @Tag("alone")
 @Timeout(90)
@@ -39,7 +39,7 @@ class DetectionTimeTests {
 	}
 
 	@Test
-	void shouldDetectNewStoppedAndKilledNodesWithinASecond() throws Exception {
+	void nodesShouldDetectMembershipChangesWithinASecond() throws Exception {
 		// Wait for this node before starting the rest, so that it is the node that runs
 		// the embedded EPMD (Erlang's port mapper)
 		JvmPeer first = this.hosts.startOnLoopback("first");
@@ -87,14 +87,14 @@ class DetectionTimeTests {
 					this.hosts.heartbeat().names(others(restarted)), "up");
 		for (JvmPeer other : this.hosts.peers()) {
 			assertThat(other.seen("heartbeat", restarted.name("heartbeat")))
-				.as("%s reports no down event for the restarted node in heartbeat mode", other)
+				.as("in heartbeat mode, node %s reports no down event for the restarted node", other)
 				.noneMatch((line) -> line.what().startsWith("down"));
 		}
 	}
 
 	/**
-	 * Assert that the other nodes reported the given events for a newly started node, and
-	 * that the new node reports them as up.
+	 * Assert that the existing nodes reported the given events for the joining node. Also
+	 * assert that the joining node reported each existing node as up.
 	 */
 	private void assertJoined(JvmPeer joining, String... seen) {
 		Awaitility.await().atMost(Duration.ofSeconds(20)).until(joining::isReady);

@@ -77,13 +77,13 @@ class DuplicateNameTests {
 	}
 
 	/**
-	 * The two nodes announce the same name from the same host, so their announcements do
-	 * not show a new node which of them to link to.
+	 * Two nodes announce the same name from the same host. A joining node therefore
+	 * cannot tell the two nodes apart by their announcements.
 	 */
 	@ParameterizedTest
 	@NullSource
 	@ValueSource(strings = "cookie")
-	void whenANameIsUsedTwiceShouldLinkToTheNodeThatStartedFirst(@Nullable String cookie) throws Exception {
+	void newNodesShouldLinkToTheOlderNodeWhenTwoNodesShareAName(@Nullable String cookie) throws Exception {
 		GossipClusterService first = nodeWithLongInterval(NAME.value(), cookie);
 		GossipClusterService second = nodeWithLongInterval(NAME.value(), cookie);
 		first.start();
@@ -108,7 +108,7 @@ class DuplicateNameTests {
 	/**
 	 * Create a node with a long announcement interval. A node forgets a name conflict
 	 * after three intervals without a conflicting announcement. With a short interval, a
-	 * brief pause of the test machine could cause that.
+	 * brief pause of the test machine could make the node forget the conflict too early.
 	 */
 	private GossipClusterService nodeWithLongInterval(String name, @Nullable String cookie) {
 		return node(name, cookie, (builder) -> builder.interval(Duration.ofSeconds(1)));

@@ -48,10 +48,11 @@ class JoiningTests {
 	}
 
 	/**
-	 * Record the joining state from inside {@code start()}. This method serves as the
-	 * node's clock, which {@code start()} reads before discovery begins. At that point
-	 * {@code isFindingNodes()} must be false, because a caller that waited for discovery
-	 * here would deadlock.
+	 * Record the joining state while {@code start()} is running. The test installs this
+	 * method as the node's clock, because {@code start()} reads the clock just before
+	 * discovery begins. {@code isFindingNodes()} must still be false at that point.
+	 * Otherwise, code that runs inside {@code start()} could wait for discovery and
+	 * deadlock.
 	 */
 	private Instant recordStateDuringStart() {
 		if (this.statesDuringStart.isEmpty() && this.node != null && this.node.isRunning()) {

@@ -24,7 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for how JVM nodes open their link ports and find those of other nodes.
+ * Tests for the TCP port on which a JVM node accepts links: how the node opens the port,
+ * and how other nodes find the port.
  */
 @Timeout(60)
 class LinkPortTests {
@@ -67,7 +68,7 @@ class LinkPortTests {
 	}
 
 	@Test
-	void whenLinkPortIsInUseShouldFailToStartUntilThePortIsFree() throws Exception {
+	void startShouldThrowWhileTheLinkPortIsInUse() throws Exception {
 		try (ServerSocket taken = new ServerSocket(Loopback.freePort())) {
 			GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1",
 					(builder) -> builder.links((links) -> links.setPort(taken.getLocalPort())));

@@ -57,7 +57,7 @@ class LinkedClusterTests {
 	}
 
 	@Test
-	void whenFiveNodesStartShouldFormAFullMeshWithOneUpEventPerNode() {
+	void fiveNodesShouldFormAFullMeshWithoutDuplicateUpEvents() {
 		List<GossipClusterService> nodes = List.of(this.a, this.cluster.linkedNode("b@127.0.0.1"),
 				this.cluster.linkedNode("c@127.0.0.1"), this.cluster.linkedNode("d@127.0.0.1"),
 				this.cluster.linkedNode("e@127.0.0.1"));
@@ -68,7 +68,7 @@ class LinkedClusterTests {
 	}
 
 	@Test
-	void whenStoppedShouldReportLinkedNodesAsDown() {
+	void nodeShouldReportAllLinkedNodesAsDownWhenItStops() {
 		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1");
 		this.a.start();
 		b.start();
@@ -79,7 +79,7 @@ class LinkedClusterTests {
 	}
 
 	@Test
-	void whenAnnouncementsStopButProbesAreAnsweredShouldReportNoNodeDown() throws Exception {
+	void remoteNodeShouldStayUpWithoutAnnouncementsWhileItAnswersProbes() throws Exception {
 		this.a.start();
 		await().until(() -> this.a.getAnnouncementCount(AnnouncementResult.SENT) > 0);
 		try (DistributionNode silent = this.cluster.distributionNode(B)) {

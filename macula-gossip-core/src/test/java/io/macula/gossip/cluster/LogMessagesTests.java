@@ -44,7 +44,7 @@ class LogMessagesTests {
 	}
 
 	@Test
-	void whenOnlyOneNodeHasTheSecretBothNodesShouldLogAWarning(CapturedOutput output) {
+	void bothNodesShouldLogAWarningWhenOnlyOneNodeHasASecret(CapturedOutput output) {
 		GossipClusterService closed = node("a", "hush");
 		GossipClusterService open = node("b", null);
 		closed.start();

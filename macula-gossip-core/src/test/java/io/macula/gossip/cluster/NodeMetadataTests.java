@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the up event of a JVM node carries its application name and metadata, even
- * if the application at either end is slow or fails.
+ * Tests that the up event for a JVM node includes that node's application name and
+ * metadata. The event must be published even if a metadata supplier blocks or throws.
  */
 @Timeout(60)
 class NodeMetadataTests {
@@ -113,7 +113,7 @@ class NodeMetadataTests {
 	}
 
 	@Test
-	void whenMetadataSupplierFailsShouldSendApplicationNameAndPreviousValues() {
+	void nodeShouldSendItsPreviousMetadataWhenTheMetadataSupplierThrows() {
 		AtomicBoolean fails = new AtomicBoolean();
 		GossipClusterService a = node("a@127.0.0.1", null, Map::of, this.seenByA);
 		GossipClusterService b = node("b@127.0.0.1", "orders", () -> {
@@ -135,7 +135,7 @@ class NodeMetadataTests {
 	}
 
 	@Test
-	void whenNodeSendsUnreadableMetadataShouldStillReportTheNodeUpAndAcceptLaterMetadata() throws Exception {
+	void remoteNodeShouldBeReportedUpEvenWhenItsMetadataIsUnreadable() throws Exception {
 		GossipClusterService a = node("a@127.0.0.1", null, Map::of, this.seenByA);
 		a.start();
 		try (DistributionNode b = this.cluster.distributionNode(B)) {

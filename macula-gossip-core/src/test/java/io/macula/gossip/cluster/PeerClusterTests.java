@@ -42,7 +42,7 @@ class PeerClusterTests {
 	}
 
 	@Test
-	void whenNodeWithoutConfiguredPeersReceivesAUnicastAnnouncementShouldReplyToTheSender() {
+	void nodeShouldReplyToAUnicastAnnouncementEvenWhenNoPeersAreConfigured() {
 		GossipClusterService withPeers = nodeWithPeer("told@127.0.0.1", ConnectionMode.HEARTBEAT);
 		GossipClusterService other = this.cluster.node("other@127.0.0.1", (builder) -> builder.listener(this.recorder));
 		other.start();
@@ -62,7 +62,7 @@ class PeerClusterTests {
 	}
 
 	@Test
-	void unicastAnnouncementsShouldReachOnlyOneOfTwoNodesThatShareAPort() {
+	void unicastAnnouncementsShouldReachOnlyOneNodeWhenTwoNodesShareAPort() {
 		List<GossipClusterService> multicast = List.of(this.cluster.node("a@127.0.0.1"),
 				this.cluster.node("b@127.0.0.1"));
 		multicast.forEach(GossipClusterService::start);
@@ -97,7 +97,7 @@ class PeerClusterTests {
 	 * This test is also an example of a custom {@link GossipPeerSource}.
 	 */
 	@Test
-	void whenPeerSourceReadsAFileShouldFindPeersThatAreAddedToTheFileLater(@TempDir Path directory) throws Exception {
+	void nodeShouldFindAPeerThatIsAddedToAPeerSourceAfterStartUp(@TempDir Path directory) throws Exception {
 		record HostsFile(Path file) implements GossipPeerSource {
 
 			@Override

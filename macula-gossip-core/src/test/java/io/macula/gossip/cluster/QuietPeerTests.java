@@ -29,9 +29,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for failure detection of a linked node that does not answer liveness probes. If
- * that node has never sent a UDP announcement, it is not probed. It then counts as up for
- * as long as it sends ticks (Erlang's keep-alive frames).
+ * Tests for failure detection when a linked node does not answer liveness probes. A node
+ * is probed only if it has sent a UDP announcement. A node that has never sent an
+ * announcement stays up as long as it sends keep-alive frames (Erlang's ticks).
  */
 @Tag("timed")
 @Timeout(60)
@@ -44,8 +44,8 @@ class QuietPeerTests {
 	private static final Duration TICK_TIME = Duration.ofSeconds(4);
 
 	/**
-	 * Time between two keep-alive frames. It is long enough that the node would be
-	 * reported as down between two frames if it were probed.
+	 * Time between two keep-alive frames. The time is longer than the probe timeout, so
+	 * that the test fails if the quiet node is probed by mistake.
 	 */
 	private static final Duration BETWEEN_TICKS = TestCluster.INTERVAL.multipliedBy(7);
 
@@ -96,7 +96,7 @@ class QuietPeerTests {
 	}
 
 	@Test
-	void whenLinkedNodeHasAnnouncedItselfButIgnoresProbesShouldReportTheNodeDown() throws Exception {
+	void previouslyAnnouncedNodeShouldBeReportedDownWhenItIgnoresProbes() throws Exception {
 		Thread ticking = link();
 		try (DatagramChannel sender = Loopback.openSender()) {
 			Loopback.send(sender, this.cluster.port(), ("MACULA_GOSSIP:" + QUIET).getBytes(StandardCharsets.UTF_8));

@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Tests for how a node publishes its readiness and metadata, and for draining it.
+ * Tests for publishing the readiness and metadata of a node, and for draining a node.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class ReadinessTests {
@@ -56,7 +56,7 @@ class ReadinessTests {
 	}
 
 	@Test
-	void whenNodeJoinsBeforeItIsReadyShouldBeReportedAsUpButNotReady() {
+	void joiningNodeShouldBeReportedUpEvenBeforeItIsReady() {
 		GossipClusterService a = start("a", (builder) -> builder.publishTo(this::record));
 		GossipClusterService b = start("b", (builder) -> builder.ready(false));
 		Awaitility.await().until(() -> this.events.contains("up"));
@@ -88,7 +88,7 @@ class ReadinessTests {
 	}
 
 	@Test
-	void drainedNodeShouldBeSeenAsNotReadyByAllNodesEvenIfListenersBlock() {
+	void drainShouldSucceedEvenWhenARemoteListenerBlocks() {
 		GossipClusterService a = start("a", (builder) -> builder.publishTo((event) -> block()));
 		GossipClusterService b = start("b", UnaryOperator.identity());
 		awaitLink(a, b);
@@ -102,7 +102,7 @@ class ReadinessTests {
 	}
 
 	@Test
-	void whenDrainIsNotAcknowledgedShouldTimeOutAndLogWhichNodeDidNotReply(CapturedOutput output) {
+	void drainShouldTimeOutWhenARemoteNodeDoesNotAcknowledgeIt(CapturedOutput output) {
 		GossipClusterService a = start("a", UnaryOperator.identity());
 		AtomicBoolean frozen = new AtomicBoolean();
 		GossipClusterService b = start("b", (builder) -> builder.metadata(() -> {
@@ -127,7 +127,7 @@ class ReadinessTests {
 	}
 
 	@Test
-	void whenMetadataIsReplacedShouldKeepTheDefaultEntriesAndTheReadinessState() {
+	void updateMetadataShouldKeepTheDefaultEntries() {
 		GossipClusterService a = start("a", UnaryOperator.identity());
 		GossipClusterService b = start("b",
 				(builder) -> builder.ready(false)

@@ -99,7 +99,7 @@ class StopTests {
 	}
 
 	@Test
-	void whenStoppingUnderConstantTrafficShouldAnswerRunningCalls() throws Exception {
+	void runningCallShouldGetAResponseWhenTheCalledNodeStopsUnderLoad() throws Exception {
 		startLinkedNodes();
 		Semaphore begun = new Semaphore(0);
 		Semaphore handlerReleased = new Semaphore(0);
@@ -156,8 +156,9 @@ class StopTests {
 	}
 
 	/**
-	 * The node stops while two connection attempts hang. The first remote node accepts
-	 * the connection and never replies. The second remote node has a full accept backlog.
+	 * The local node stops while it is trying to connect to two remote nodes. The first
+	 * remote node accepts the connection but never replies. The second remote node has a
+	 * full accept backlog.
 	 */
 	@Test
 	@Tag("slow")
