@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class OwnedThreadsTests {
 
 	@Test
-	void whenTimerTaskThrowsShouldReportItAndRunNextTask(CapturedOutput output) throws Exception {
+	void timerShouldRunTheNextTaskWhenATaskThrows(CapturedOutput output) throws Exception {
 		long begun = System.nanoTime();
 		ScheduledThreadPoolExecutor timer = new OwnedThreads(Thread::new).timer("test-timer");
 		try {
