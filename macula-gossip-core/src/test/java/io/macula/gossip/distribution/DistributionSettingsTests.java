@@ -26,7 +26,7 @@ class DistributionSettingsTests {
 	private static final NodeName NAME = NodeName.of("a@host");
 
 	@Test
-	void whenLimitIsOutOfRangeShouldReportItsNameAndRange() {
+	void exceptionShouldStateTheValidRangeWhenALimitIsOutOfRange() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> new DistributionLimits(1, 1, 1024, 1024, 1024, 1, 1, 1, 1, 1))
 			.withMessageContainingAll("'frameBytes' is 1", "1024", "134217728");
