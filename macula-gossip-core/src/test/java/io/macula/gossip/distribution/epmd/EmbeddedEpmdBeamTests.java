@@ -83,7 +83,7 @@ class EmbeddedEpmdBeamTests {
 	}
 
 	@Test
-	void whenNameIsTakenShouldRejectBeamNodeWithSameName() throws Exception {
+	void epmdShouldRejectABeamNodeWhoseNameIsAlreadyRegistered() throws Exception {
 		try (EpmdRegistration registration = this.client.register(new EpmdNode("a", 4321, false));
 				BeamNode second = BeamNode.launch(this.epmd.getPort(), "-name", "a@127.0.0.1", "-start_epmd",
 						"false")) {

@@ -114,7 +114,7 @@ class EmbeddedEpmdTests {
 	}
 
 	@Test
-	void shouldServeMaximumLengthRequestAndRejectLongerOne() throws Exception {
+	void epmdShouldServeRequestsOnlyUpToTheMaximumLength() throws Exception {
 		try (RawConnection connection = new RawConnection(this.epmd.getPort())) {
 			connection.request("7804d24d0000060005" + "03fc" + "f09f9880".repeat(255) + "03fc" + "78".repeat(1020));
 			assertThat(connection.read(6)).startsWith("7600");
@@ -143,7 +143,7 @@ class EmbeddedEpmdTests {
 	}
 
 	@Test
-	void whenClosedShouldEndRegistrationsAtOnceAndFreeThePort() throws Exception {
+	void closeShouldEndAllRegistrationsImmediately() throws Exception {
 		EpmdRegistration registration = this.client.register(new EpmdNode("a", 1, false));
 		this.epmd.close();
 		assertThat(registration.awaitEnd()).isNotNull()

@@ -60,7 +60,7 @@ class EpmdClientTests {
 	}
 
 	@Test
-	void whenNameIsTakenShouldReportNameAndEpmdAddress() throws Exception {
+	void registerShouldThrowADescriptiveExceptionWhenTheNameIsTaken() throws Exception {
 		try (ScriptedPeer peer = ScriptedPeer.keeping("760100000063")) {
 			assertThatExceptionOfType(EpmdException.class).isThrownBy(() -> client(peer).register(NODE))
 				.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(Reason.REFUSED))

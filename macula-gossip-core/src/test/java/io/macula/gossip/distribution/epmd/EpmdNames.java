@@ -21,8 +21,8 @@ final class EpmdNames {
 
 	/**
 	 * Return the names that are registered with the EPMD on 127.0.0.1.
-	 * @param port the EPMD port
-	 * @return the port of each node by name, in the order of the response
+	 * @param port the TCP port on which EPMD listens
+	 * @return a map from node name to port, in the order in which EPMD listed the names
 	 * @throws IOException if no EPMD responds
 	 */
 	static Map<String, Integer> at(int port) throws IOException {

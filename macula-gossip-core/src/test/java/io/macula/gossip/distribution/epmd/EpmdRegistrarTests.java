@@ -93,7 +93,7 @@ class EpmdRegistrarTests {
 	}
 
 	@Test
-	void whenNameIsTakenShouldReportRefusalOnceAndRetryWithBackOff() throws Exception {
+	void registrarShouldRetryWithBackOffWhenTheNameIsTaken() throws Exception {
 		closeAfterTest(
 				EmbeddedEpmd.start(this.settings.port(), LOOPBACK, ListeningScope.everywhere(), EpmdLimits.defaults()));
 		EpmdRegistration holder = this.client.register(new EpmdNode("a", 2, false));
@@ -137,7 +137,7 @@ class EpmdRegistrarTests {
 	}
 
 	@Test
-	void whenEpmdDropsOneConnectionWhileExitingShouldRetryWithoutReportingFailure() throws Exception {
+	void registrarShouldRetrySilentlyWhenEpmdDropsASingleConnection() throws Exception {
 		ScriptedPeer dying = closeAfterTest(new ScriptedPeer(this.settings.port(), Socket::close));
 		EpmdRegistrar registrar = start("a", this.settings);
 		assertThat(this.clock.nextPause()).isBetween(Duration.ofMillis(10), Duration.ofMillis(20));
@@ -218,7 +218,7 @@ class EpmdRegistrarTests {
 	}
 
 	@Test
-	void whenPortCannotBeBoundShouldReportPortAndAddress() throws Exception {
+	void registrarShouldReportAFailureWhenTheEmbeddedEpmdCannotBindItsPort() throws Exception {
 		List<InetAddress> foreign = List.of(InetAddress.getByName("192.0.2.1"));
 		start("a", TestEpmdSettings.embedded(this.settings.port(), foreign));
 		assertThat(this.listener.next())

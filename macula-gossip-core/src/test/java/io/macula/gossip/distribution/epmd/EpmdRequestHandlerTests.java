@@ -51,7 +51,7 @@ class EpmdRequestHandlerTests {
 	}
 
 	@Test
-	void responseToASuccessfulRegistrationShouldCarryTheName() {
+	void handlerShouldReturnTheRegisteredNameWhenRegistrationSucceeds() {
 		EpmdResponse response = this.handler.handle(bytes("7804d24d00000600050001610000"), () -> true);
 		assertThat(response).isNotNull();
 		assertThat(response.registeredName()).isEqualTo("a");
@@ -73,7 +73,7 @@ class EpmdRequestHandlerTests {
 	}
 
 	@Test
-	void shouldRegisterMaximumLengthNameAndRefuseLongerOne() {
+	void handlerShouldRegisterNamesOnlyUpToTheMaximumLength() {
 		String character = "f09f9880";
 		assertThat(local("7804d24d0000060005" + "03fc" + character.repeat(255) + "0000")).startsWith("7600");
 		assertThat(local("7804d24d0000060005" + "0100" + "61".repeat(256) + "0000")).startsWith("7601");
@@ -119,7 +119,7 @@ class EpmdRequestHandlerTests {
 	}
 
 	@Test
-	void shouldAcceptMaximumLengthExtraFieldAndRefuseLongerOne() {
+	void handlerShouldAcceptAnExtraFieldOnlyUpToTheMaximumLength() {
 		for (int length = 1021; length <= 10_000; length++) {
 			assertThat(local("7804d24d0000060005000161" + "%04x".formatted(length) + "ff".repeat(length)))
 				.as("a registration with an extra field of %d bytes is refused", length)
@@ -161,7 +161,7 @@ class EpmdRequestHandlerTests {
 	}
 
 	@Test
-	void shouldAnswerKillRequestWithNo() {
+	void handlerShouldRefuseAKillRequest() {
 		assertThat(local("6b")).isEqualTo(hex("NO"));
 	}
 

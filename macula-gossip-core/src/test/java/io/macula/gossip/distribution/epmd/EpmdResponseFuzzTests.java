@@ -22,10 +22,10 @@ class EpmdResponseFuzzTests {
 	private static final ParserCost COST = new ParserCost(EpmdResponseFuzzTests.class, 64);
 
 	/**
-	 * The parser's allocation limit grows with the input length, and each line of a name
-	 * list counts as this many extra input bytes. Lines need the extra memory because an
-	 * invalid port creates an exception, and because the Jazzer fuzzer allocates on each
-	 * string comparison.
+	 * Extra memory allowance for each line of a name list, expressed as a number of input
+	 * bytes. The test limits the parser's allocations in proportion to the input length.
+	 * A line can need more than that, because an invalid port creates an exception and
+	 * the Jazzer fuzzer allocates memory on each string comparison.
 	 */
 	private static final int LINE_COST = 128;
 

@@ -35,7 +35,8 @@ abstract class EpmdSuite {
 	private final List<RawConnection> connections = new ArrayList<>();
 
 	/**
-	 * Return the port of the EPMD under test. It must start with no registered names.
+	 * Return the port of the EPMD under test. That EPMD must have no registered names
+	 * when a test begins.
 	 */
 	abstract int port();
 

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link EpmdRegistrar} with real processes. When the process that serves EPMD
- * dies, the host's other nodes must register with a replacement.
+ * Tests for {@link EpmdRegistrar} with real processes. When the process that runs EPMD
+ * dies, the remaining nodes on the host must register with a new EPMD.
  */
 @RequiresBeam
 @Timeout(120)

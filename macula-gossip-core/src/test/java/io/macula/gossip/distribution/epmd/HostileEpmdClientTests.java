@@ -91,7 +91,7 @@ class HostileEpmdClientTests {
 	}
 
 	@Test
-	void whenStalledClientsReachTheConnectionLimitShouldStillServeNewClients() throws Exception {
+	void epmdShouldServeNewClientsEvenWhenStalledClientsHoldAllConnections() throws Exception {
 		for (int i = 0; i < 100; i++) {
 			connect().send("00");
 			assertThat(EpmdNames.at(this.epmd.getPort())).hasSize(1);

@@ -32,7 +32,7 @@ class NodePortsTests {
 	private static final byte[] UNKNOWN = { EpmdProtocol.PORT2_RESP, EpmdProtocol.REFUSED };
 
 	@Test
-	void lookUpsOnTheSameHostShouldShareOneNameListRequest() throws Exception {
+	void lookUpsShouldShareOneNameListWhenTheNodesAreOnTheSameHost() throws Exception {
 		try (ScriptedPeer epmd = answering(A, names("name a at port 4321", "name b at port 4322", "name c at port 1"),
 				UNKNOWN)) {
 			NodePorts ports = ports(epmd);
@@ -101,13 +101,13 @@ class NodePortsTests {
 					.isThrownBy(() -> ports.find(other, "a", since, () -> false));
 			}
 			ports.find(HOST, "a", since, () -> false);
-			assertThat(requests(epmd, 2)).as("an evicted host is treated as new, so it receives a second port look-up")
+			assertThat(requests(epmd, 2)).as("EPMD is queried again after its host was evicted from the cache")
 				.containsExactly("7a61", "7a61");
 		}
 	}
 
 	@Test
-	void whenPortIsNoLongerNeededShouldStopQuerying() throws Exception {
+	void findShouldNotQueryEpmdWhenTheCallerNoLongerNeedsThePort() throws Exception {
 		try (ScriptedPeer epmd = answering(A)) {
 			NodePorts ports = ports(epmd);
 			long since = System.nanoTime();
@@ -167,7 +167,8 @@ class NodePortsTests {
 	}
 
 	/**
-	 * Return the given number of received requests, and assert that there are no more.
+	 * Return the requests that the mock EPMD has received, and assert that it received
+	 * exactly the given number.
 	 */
 	private static List<String> requests(ScriptedPeer epmd, int number) throws Exception {
 		List<String> requests = new ArrayList<>();

@@ -62,7 +62,7 @@ final class RawConnection implements AutoCloseable {
 	}
 
 	/**
-	 * Read until the peer closes or resets the connection.
+	 * Read until EPMD closes or resets the connection.
 	 * @return the received bytes, in hexadecimal digits
 	 */
 	String readToEnd() throws IOException {

@@ -15,10 +15,10 @@ public final class RegistrarProcess extends ChildProcess {
 	}
 
 	/**
-	 * Start a process and wait until its node is registered.
-	 * @param epmdPort the port of EPMD
-	 * @param name the name to register
-	 * @return the process
+	 * Start a process and wait until it has registered its node with EPMD.
+	 * @param epmdPort the TCP port on which EPMD listens
+	 * @param name the node name to register, without the {@code @host} part
+	 * @return the running process
 	 */
 	static RegistrarProcess start(int epmdPort, String name) throws Exception {
 		RegistrarProcess process = new RegistrarProcess(
@@ -28,8 +28,10 @@ public final class RegistrarProcess extends ChildProcess {
 	}
 
 	/**
-	 * Register a node until standard input ends.
-	 * @param args the port of EPMD and the name
+	 * Register a node with EPMD, and keep the node registered until standard input is
+	 * closed.
+	 * @param args two arguments: the TCP port of EPMD, and the node name without the
+	 * {@code @host} part
 	 */
 	public static void main(String[] args) throws Exception {
 		EpmdSettings settings = TestEpmdSettings.embedded(Integer.parseInt(args[0]),

@@ -38,9 +38,9 @@ final class ScriptedPeer implements AutoCloseable {
 	}
 
 	/**
-	 * Create a peer that responds to each request and then closes the connection.
-	 * @param hex the response, in hexadecimal digits
-	 * @return the peer
+	 * Create a mock server that responds to each request and then closes the connection.
+	 * @param hex the response to send, in hexadecimal digits
+	 * @return the running server
 	 */
 	static ScriptedPeer answering(String hex) throws IOException {
 		return new ScriptedPeer((socket) -> {
@@ -50,9 +50,9 @@ final class ScriptedPeer implements AutoCloseable {
 	}
 
 	/**
-	 * Create a peer that responds to each request and keeps the connection open.
-	 * @param hex the response, in hexadecimal digits
-	 * @return the peer
+	 * Create a mock server that responds to each request and keeps the connection open.
+	 * @param hex the response to send, in hexadecimal digits
+	 * @return the running server
 	 */
 	static ScriptedPeer keeping(String hex) throws IOException {
 		return new ScriptedPeer((socket) -> socket.getOutputStream().write(HexFormat.of().parseHex(hex)));

@@ -39,8 +39,9 @@ final class SteppedClock extends EpmdClock {
 	}
 
 	/**
-	 * Wait until the registrar pauses.
-	 * @return the requested duration, or zero if no pause starts within 10 seconds
+	 * Wait until the {@link EpmdRegistrar} calls {@link #pause}.
+	 * @return the duration that was passed to {@code pause}, or zero if there is no such
+	 * call within 10 seconds
 	 */
 	Duration nextPause() throws InterruptedException {
 		Duration pause = this.pauses.poll(10, TimeUnit.SECONDS);
@@ -52,7 +53,8 @@ final class SteppedClock extends EpmdClock {
 	}
 
 	/**
-	 * End the current pause, or the next one if the registrar is not paused.
+	 * Let a blocked {@link #pause} call return. If no call is blocked, the next call
+	 * returns immediately.
 	 */
 	void step() {
 		this.steps.release();

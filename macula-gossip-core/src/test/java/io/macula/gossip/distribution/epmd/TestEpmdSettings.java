@@ -6,7 +6,8 @@ import java.util.List;
 import io.macula.gossip.net.ListeningScope;
 
 /**
- * Settings for an embedded EPMD that binds only some addresses.
+ * Creates {@link EpmdSettings} for an embedded EPMD that listens on the given addresses
+ * instead of on all addresses.
  */
 final class TestEpmdSettings {
 
