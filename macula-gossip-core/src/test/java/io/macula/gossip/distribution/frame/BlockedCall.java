@@ -35,8 +35,8 @@ final class BlockedCall {
 	}
 
 	/**
-	 * Wait up to 10 seconds for the call's result. Give the call a longer timeout than
-	 * that, so that the test fails if nothing wakes the call up.
+	 * Wait up to 10 seconds for the call's result. The blocked call's own timeout must be
+	 * longer than 10 seconds, so that the test fails if the call is never woken up.
 	 */
 	boolean result() throws Exception {
 		return this.task.get(10, TimeUnit.SECONDS);

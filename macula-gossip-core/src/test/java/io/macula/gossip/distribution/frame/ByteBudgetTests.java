@@ -47,7 +47,7 @@ class ByteBudgetTests {
 	}
 
 	@Test
-	void blockedResizeShouldSucceedOnceEnoughBytesAreReleased() throws Exception {
+	void resizeShouldBlockUntilEnoughBytesAreReleased() throws Exception {
 		this.one.raise(10);
 		BlockedCall resize = BlockedCall.start(() -> this.other.resize(10, LONG_TIMEOUT));
 		this.one.close();
@@ -56,7 +56,7 @@ class ByteBudgetTests {
 	}
 
 	@Test
-	void repeatedReservationsByOneConsumerShouldLeaveBytesForOthers() throws Exception {
+	void oneConsumerShouldNotBeAbleToExhaustTheBudgetWithSeveralReservations() throws Exception {
 		ByteBudget.Account greedy = this.budget.account();
 		assertThat(greedy.newReservation().raise(4)).isTrue();
 		ByteBudget.Reservation second = greedy.newReservation();

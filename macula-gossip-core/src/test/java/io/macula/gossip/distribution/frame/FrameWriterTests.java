@@ -60,7 +60,7 @@ class FrameWriterTests {
 	}
 
 	@Test
-	void whenPeerDoesNotSupportFragmentsShouldSendLargeFrameWhole() throws Exception {
+	void writerShouldNotSplitALargeFrameWhenTheRemoteNodeDoesNotSupportFragments() throws Exception {
 		this.frames.offer(filled(1_000_000));
 		write(false);
 		assertThat(this.packets.frames()).containsExactly(1_000_000);
@@ -74,7 +74,7 @@ class FrameWriterTests {
 	}
 
 	@Test
-	void writerShouldBeAvailableAgainAfterAllQueuedFramesAreWritten() throws Exception {
+	void claimShouldSucceedAgainAfterThePreviousFramesAreWritten() throws Exception {
 		FrameWriter writer = new FrameWriter(this.frames, this.packets, 0, true);
 		for (int size = 1; size <= 2; size++) {
 			assertThat(writer.claim()).as("claim() returns false while there are no frames to write").isFalse();

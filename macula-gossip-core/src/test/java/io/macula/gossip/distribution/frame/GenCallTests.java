@@ -42,7 +42,7 @@ class GenCallTests {
 	}
 
 	@Test
-	void replyToProcessAliasShouldUseAnOperationThatThePeerSupports() throws Exception {
+	void replyToAnAliasShouldUseAnOperationThatTheRemoteNodeSupports() throws Exception {
 		for (Term tag : new Term[] { ALIAS, ListTerm.withTail(List.of(ALIAS), AtomTerm.of("more")) }) {
 			GenCall call = new GenCall(PID, tag, Term.of(1));
 			assertThat(call.monitor()).isEqualTo(REFERENCE);

@@ -36,14 +36,14 @@ class IdleTimeoutInputTests {
 	}
 
 	@Test
-	void shouldReportEveryReadAttemptAndTheArrivalOfData() throws Exception {
+	void readShouldInvokeACallbackAfterEveryAttempt() throws Exception {
 		assertThat(input(new Timeouts(3)).read()).isEqualTo(7);
 		assertThat(this.onDataCalls).hasValue(1);
 		assertThat(this.afterReadCalls).hasValue(4);
 	}
 
 	@Test
-	void skipShouldInvokeCallbacksAndTimeOutInTheSameWayAsRead() throws Exception {
+	void skipShouldHandleTimeoutsInTheSameWayAsRead() throws Exception {
 		Timeouts timeouts = new Timeouts(3);
 		IdleTimeoutInput input = input(timeouts);
 		input.skipNBytes(20_000);

@@ -61,7 +61,8 @@ class IncomingFramesFuzzTests {
 			}
 		}
 		catch (IOException ex) {
-			// The input is exhausted or invalid, which closes the link
+			// The input has ended or is invalid. In production, this exception would
+			// close the link.
 		}
 		catch (InterruptedException ex) {
 			throw new IllegalStateException(ex);

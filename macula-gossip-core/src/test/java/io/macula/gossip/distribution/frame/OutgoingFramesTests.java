@@ -104,7 +104,7 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void newStateUpdateShouldReplaceAQueuedUpdateWithTheSameName() throws Exception {
+	void offerStateShouldReplaceAQueuedFrameWithTheSameName() throws Exception {
 		for (int i = 0; i < 100; i++) {
 			assertThat(this.frames.offerState("a", new byte[10])).isTrue();
 		}
@@ -200,7 +200,7 @@ class OutgoingFramesTests {
 		assertThat(frames.poll()).isNull();
 		frames.offer(new byte[] { 1 });
 		writer.replyToTick();
-		assertThat(frames.poll()).as("a keep-alive tick gets no separate reply if a data frame is already queued")
+		assertThat(frames.poll()).as("a received keep-alive frame gets no separate reply if a data frame is already queued")
 			.containsExactly(1);
 		assertThat(frames.poll()).isNull();
 	}
@@ -252,7 +252,8 @@ class OutgoingFramesTests {
 	}
 
 	/**
-	 * Offer control frames until one is refused, and return the number accepted.
+	 * Offer control frames until the queue refuses a frame, and return the number of
+	 * accepted frames.
 	 */
 	private static int fillWithControl(OutgoingFrames frames, byte[] frame) {
 		int added = 0;
