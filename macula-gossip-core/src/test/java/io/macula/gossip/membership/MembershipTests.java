@@ -44,7 +44,7 @@ class MembershipTests {
 			(effect) -> this.effects.add(describe(effect)), 0);
 
 	@Test
-	void whenNodeAnnouncesTwiceShouldReportItDiscoveredAndUpOnlyOnce() {
+	void repeatedAnnouncementShouldNotRepeatTheDiscoveredAndUpEvents() {
 		assertThat(receiveAnnouncement(A, 0)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(receiveAnnouncement(A, 1500)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host");
@@ -52,7 +52,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void whenANodeIsSilentShouldBeSuspectedThenDownThenForgotten() {
+	void silentNodeShouldBeSuspectedThenMarkedDownThenForgotten() {
 		receiveAnnouncement(A, 0);
 		tickEvery500Until(3000);
 		assertThat(state(A)).isEqualTo(NodeState.CONNECTED);
@@ -82,7 +82,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void whenANodePausesForThreeSecondsShouldStayUp() {
+	void nodeShouldStayUpWhenItPausesForThreeSeconds() {
 		receiveAnnouncement(A, 0);
 		for (long now = 0; now < 4500; now += 100) {
 			tick(now);
@@ -156,13 +156,13 @@ class MembershipTests {
 		}
 		assertThat(open.announcementReceived(NodeName.of("c@host"), new InetSocketAddress(OTHER_ADDRESS, PORT), 0,
 				nanos(6000)))
-			.as("when an address has reached its quota, a new node replaces a down node from that address")
+			.as("a new node replaces a down node from the same address when that address has reached its node quota")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(open.view().size()).isEqualTo(65);
 	}
 
 	@Test
-	void nodeThatCameBackUpShouldNotBeEvictedWhenItsAddressAnnouncesTooManyNodes() {
+	void recoveredNodeShouldNotBeEvictedWhenItsAddressExceedsTheNodeQuota() {
 		Membership open = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 100)
 					.withSourceQuota(),
@@ -211,7 +211,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void whenTableIsFullShouldKeepExistingNodes() {
+	void whenMembershipTableIsFullShouldRejectANewNode() {
 		receiveAnnouncement(A, 0);
 		receiveAnnouncement(B, 0);
 		assertThat(receiveAnnouncement(NodeName.of("c@host"), 0)).isEqualTo(AnnouncementOutcome.FULL);
@@ -304,8 +304,8 @@ class MembershipTests {
 	}
 
 	/**
-	 * Formats an effect as text for assertions. A probe over the link is written as
-	 * {@code probe}, and a UDP probe as {@code ask}.
+	 * Formats an {@link Effect} as text for assertions. The text starts with
+	 * {@code probe} for a probe over the link, and with {@code ask} for a probe over UDP.
 	 */
 	private static final class Description implements Effect.Executor {
 

@@ -54,9 +54,9 @@ class MembershipTimingTests {
 	}
 
 	/**
-	 * The minimum time between two ticks is 1 ms per 100 nodes, which gives 10 ms for
-	 * 1,000 nodes. It is capped at a hundredth of the announcement interval, which gives
-	 * 15 ms for 3,000 nodes.
+	 * Failure detection pauses between two runs for at least 1 ms per 100 nodes, so 1,000
+	 * nodes give 10 ms. This minimum pause is capped at 1 % of the announcement interval,
+	 * so 3,000 nodes give only 15 ms.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "1000, 10", "3000, 15" })
@@ -95,7 +95,7 @@ class MembershipTimingTests {
 	}
 
 	@Test
-	void whenRedialIsRefusedShouldRetryAfterAnInterval() {
+	void refusedRedialShouldBeRetriedAfterOneAnnouncementInterval() {
 		loseLink();
 		long redialAt = this.membership.nextDeadline();
 		this.membership.tick(redialAt);
@@ -137,7 +137,7 @@ class MembershipTimingTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void nextDeadlineShouldBeInTheFutureAfterEachTimerRun(ConnectionMode mode) {
+	void nextDeadlineShouldBeInTheFutureAfterEachTick(ConnectionMode mode) {
 		Membership other = new Membership(new MembershipSettings(mode, INTERVAL, LIMITS, 10), new Random(1),
 				this.effects::add, 0);
 		NodeName failed = NodeName.of("failed@host");
@@ -206,7 +206,7 @@ class MembershipTimingTests {
 	}
 
 	@Test
-	void refusedDialShouldNotBeRetriedForOneAnnouncementInterval() {
+	void refusedDialShouldNotBeRetriedUntilOneAnnouncementIntervalHasPassed() {
 		receiveAnnouncement(0);
 		this.membership.connectRefused(A, "it came from elsewhere", 7);
 		receiveAnnouncement(7 + INTERVAL_NANOS - 1);
@@ -216,7 +216,7 @@ class MembershipTimingTests {
 	}
 
 	@Test
-	void whenUnlinkedNodeAnnouncesAfterTheSuspicionTimeoutShouldTreatItAsNew() {
+	void unlinkedNodeShouldCountAsNewWhenItAnnouncesAfterALongSilence() {
 		long suspectAfter = LIMITS.suspectAfter().toNanos();
 		assertThat(receiveAnnouncement(suspectAfter)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(receiveAnnouncement(2 * suspectAfter - 1)).isEqualTo(AnnouncementOutcome.KNOWN);
@@ -235,7 +235,7 @@ class MembershipTimingTests {
 	}
 
 	@Test
-	void memberSourceAddressShouldBeTheSenderAddressOfItsLatestAnnouncement() {
+	void sourceAddressOfAMemberShouldComeFromItsLatestAnnouncement() {
 		receiveAnnouncement(0);
 		assertThat(source()).isEqualTo(SOURCE);
 		InetSocketAddress otherPort = new InetSocketAddress(SOURCE.getAddress(), 4712);
@@ -246,7 +246,7 @@ class MembershipTimingTests {
 		assertThat(source()).isEqualTo(other);
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 3);
 		assertThat(source())
-			.as("a linked node has no UDP source address until it announces itself from the IP address of its link")
+			.as("UDP source address of a linked node that has not yet announced itself from the link's IP address")
 			.isNull();
 		receiveAnnouncement(4);
 		assertThat(source()).as("an announcement from the IP address of the link sets the node's UDP source address")
@@ -254,7 +254,7 @@ class MembershipTimingTests {
 	}
 
 	@Test
-	void whenLinkIsRefusedShouldRecordReasonAsDownCause() {
+	void whenLinkIsRefusedShouldRecordWhyTheNodeIsDown() {
 		receiveAnnouncement(0);
 		this.membership.linkRefused(A, "the cookie is not the same");
 		assertThat(this.membership.view().member(A).downCause()).isEqualTo("the cookie is not the same");

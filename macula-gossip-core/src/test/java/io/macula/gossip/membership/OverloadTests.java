@@ -37,7 +37,7 @@ class OverloadTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, 4800", "1000, 5800", "15000, 19800", "25000, 19800" })
-	void whenOverloadedShouldDelayFailureDetectionByAtMostTenIntervals(long overloadEnds, long down) {
+	void overloadShouldDelayFailureDetectionByAtMostTenAnnouncementIntervals(long overloadEnds, long down) {
 		receiveAnnouncement(A);
 		runOverloadedUntil(overloadEnds);
 		runNormallyUntil(25_000);
@@ -45,7 +45,7 @@ class OverloadTests {
 	}
 
 	@Test
-	void whenOverloadDropsTwelveAnnouncementsInARowShouldKeepNodeUp() {
+	void remoteNodeShouldStayUpWhenALocalOverloadDropsTwelveOfItsAnnouncements() {
 		receiveAnnouncement(A);
 		runOverloadedUntil(13 * 1500);
 		assertThat(this.membership.view().member(A).state()).isEqualTo(NodeState.SUSPECTED);
@@ -65,14 +65,14 @@ class OverloadTests {
 	}
 
 	@Test
-	void causeOfADownEventShouldMentionALocalOverload() {
+	void whenNodeIsMarkedDownDuringAnOverloadShouldMentionTheOverloadInTheCause() {
 		receiveAnnouncement(A);
 		runOverloadedUntil(20_000);
 		assertThat(this.membership.view().member(A).downCause()).contains("19800 ms", "datagrams arrived faster");
 	}
 
 	@Test
-	void nextDeadlineShouldIncludeTheTimeSpentOverloaded() {
+	void overloadShouldPostponeTheNextDeadlineByTheDurationOfTheOverload() {
 		receiveAnnouncement(A);
 		runOverloadedUntil(3000);
 		runNormallyUntil(6000);
@@ -93,9 +93,9 @@ class OverloadTests {
 	}
 
 	/**
-	 * Covers the worst case for how long a dead node is still reported as up. The node
-	 * sends only two announcements, 20 s apart, and that gap is mistaken for its
-	 * announcement interval.
+	 * Covers the longest time for which a dead node can stay marked as up. The remote
+	 * node sends only two announcements, 20 s apart. The local node therefore wrongly
+	 * assumes that the remote node announces itself every 20 s.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "0, 38400", "60000, 53400" })

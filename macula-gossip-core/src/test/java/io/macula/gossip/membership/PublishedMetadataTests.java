@@ -80,7 +80,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void waitForMetadataShouldLastAtMostFiveSecondsWhileOtherNodesKeepConnecting() {
+	void newLinksShouldNotExtendTheWaitForMetadataBeyondFiveSeconds() {
 		Membership many = membership(INTERVAL, 100);
 		many.linkUp(A, ADDRESS, true, false, 0);
 		for (int now = 0; now < 10_000; now += 100) {
@@ -114,7 +114,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whenMetadataIsLateShouldProbeNodeEvenIfItKeepsAnnouncing() {
+	void nodeWhoseMetadataIsLateShouldBeProbedEvenIfTheNodeKeepsAnnouncing() {
 		linkUp(0);
 		for (long now = 100; now <= 500; now += 100) {
 			this.membership.announcementReceived(A, new InetSocketAddress(ADDRESS, 45892), 0, nanos(now));
@@ -124,7 +124,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whenNodeNeverRespondsShouldReportNeitherUpNorDown() {
+	void linkedNodeThatNeverRespondsShouldCauseNoUpOrDownEvent() {
 		linkUp(0);
 		tickThrough(0, 5000);
 		assertThat(this.effects).contains("probe a@host {}").endsWith("close a@host {}");
@@ -140,7 +140,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whenLinkClosesBeforeMetadataShouldReportNeitherUpNorDown() {
+	void whenLinkClosesBeforeMetadataArrivesShouldPublishNoUpOrDownEvent() {
 		linkUp(0);
 		this.membership.linkDown(A, "it closed", nanos(10));
 		this.membership.metadataReceived(A, ORDERS, 0);

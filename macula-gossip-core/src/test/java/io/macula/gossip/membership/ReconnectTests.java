@@ -73,8 +73,8 @@ class ReconnectTests {
 	}
 
 	/**
-	 * A dial needs its own timeout, because its result may never be reported if the
-	 * process runs out of memory.
+	 * If the process runs out of memory, the result of a dial may never be reported.
+	 * {@link Membership} therefore applies a timeout to each dial.
 	 */
 	@Test
 	void whenDialOutcomeIsNeverReportedShouldEventuallyRedial() {
@@ -135,7 +135,7 @@ class ReconnectTests {
 	}
 
 	@Test
-	void announcementFromTheSamePortShouldNotCountAsARestartJustAfterTheLinkIsLost() {
+	void announcementFromTheOldPortShouldNotCountAsARestartWhenTheLinkHasJustClosed() {
 		assertThat(receiveAnnouncement(OLD_SOURCE, LOST_AT + 749)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(receiveAnnouncement(OLD_SOURCE, LOST_AT + 750)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 	}
@@ -180,7 +180,7 @@ class ReconnectTests {
 		assertThat(this.effects).as("a second failure report for the same attempt causes no immediate redial")
 			.isEmpty();
 		this.membership.tick(nanos(LOST_AT + 1010 + 749));
-		assertThat(this.effects).as("no redial starts within half an interval of the failure").isEmpty();
+		assertThat(this.effects).as("no redial starts within half an announcement interval of the failure").isEmpty();
 		this.membership.tick(nanos(LOST_AT + 1010 + 1510));
 		assertThat(this.effects).containsExactly("connect a@host");
 	}
@@ -197,7 +197,7 @@ class ReconnectTests {
 	}
 
 	@Test
-	void shouldDialLastAnnouncedPort() {
+	void redialShouldUseTheMostRecentlyAnnouncedPort() {
 		this.membership.announcementReceived(A, RESTARTED_SOURCE, 4711, nanos(LOST_AT + 1));
 		this.membership.linkUp(A, RESTARTED_SOURCE.getAddress(), false, false, nanos(LOST_AT + 2));
 		this.membership.announcementReceived(A, RESTARTED_SOURCE, 4712, nanos(LOST_AT + 3));
@@ -218,9 +218,9 @@ class ReconnectTests {
 	}
 
 	/**
-	 * An attacker can keep announcing a wrong port under the node's name. Every second
-	 * dial therefore ignores the announced port and asks EPMD, which is recorded here as
-	 * port 0.
+	 * An attacker can keep announcing a wrong port under a real node's name. Every second
+	 * dial therefore ignores the announced port and asks EPMD for the port. This test
+	 * records such a dial as a dial to port 0.
 	 */
 	@Test
 	void whenDialsFailShouldAlternateBetweenTheAnnouncedPortAndAnEpmdLookUp() {
@@ -233,8 +233,9 @@ class ReconnectTests {
 	}
 
 	/**
-	 * Advance the clock until the node is redialled without an announcement.
-	 * @return the time of the dial, in milliseconds
+	 * Advance the clock until the node is redialled. No announcement is delivered
+	 * meanwhile.
+	 * @return the time of the redial on the test clock, in milliseconds
 	 */
 	private long tickUntilRedial() {
 		long now = LOST_AT;

@@ -36,7 +36,7 @@ class RedialTests {
 	private long now;
 
 	@Test
-	void linkThatWasOpenForASecondShouldBeRedialledAsSoonAsItCloses() {
+	void nodeShouldBeRedialledImmediatelyWhenItsLinkClosesAfterBeingOpenForOneSecond() {
 		for (int reset = 0; reset < 3; reset++) {
 			link(true, 1000);
 			this.membership.linkDown(A, "reset", this.now);
@@ -45,7 +45,7 @@ class RedialTests {
 	}
 
 	@Test
-	void whenNewLinksKeepClosingRightAwayShouldBackOffAfterTheFirstRedial() {
+	void whenLinksKeepClosingSoonAfterOpeningShouldBackOffBetweenRedials() {
 		link(true, 1000);
 		this.membership.linkDown(A, "reset", this.now);
 		millisToNextDial();
@@ -76,14 +76,14 @@ class RedialTests {
 	}
 
 	@Test
-	void whenANodeHasLeftShouldNotRedialAtOnce() {
+	void nodeThatLeftTheClusterShouldNotBeRedialledImmediately() {
 		link(true, 1000);
 		this.membership.linkLeft(A, "left", this.now);
 		assertThat(millisToNextDial()).isBetween(750L, 1510L);
 	}
 
 	@Test
-	void whenARemoteShellDisconnectsShouldNotRedialAtOnce() {
+	void remoteShellThatDisconnectedShouldNotBeRedialledImmediately() {
 		link(false, 1000);
 		this.membership.linkDown(A, "closed", this.now);
 		assertThat(millisToNextDial()).isBetween(750L, 1510L);

@@ -34,7 +34,7 @@ class SourceRateLimitTests {
 			}, 0);
 
 	@Test
-	void whenAddressAnnouncesManyUnreachableNodesShouldRateLimitItsNewNodeNames() {
+	void addressThatAnnouncesManyUnreachableNodesShouldBeRateLimited() {
 		int accepted = 0;
 		for (int i = 0; i < 10_000; i++) {
 			NodeName name = NodeName.of("signed" + i + "@host");

@@ -27,7 +27,7 @@ class TablePropertyTests {
 	private static final int NODES = 8;
 
 	@Property(tries = 300)
-	void tablesShouldNeverExceedTheirLimits(@ForAll("names") List<Datagram> datagrams) {
+	void nodeTableAndRecentLeavesShouldNeverExceedTheirSizeLimits(@ForAll("names") List<Datagram> datagrams) {
 		NodeTable table = new NodeTable(MAX_NODES, 2);
 		RecentLeaves recentLeaves = new RecentLeaves(2, 1000);
 		long now = 0;
@@ -69,9 +69,9 @@ class TablePropertyTests {
 	/**
 	 * A received datagram.
 	 *
-	 * @param node the node name that it carries
-	 * @param address the source address
-	 * @param delay the time since the previous datagram
+	 * @param node the node name in the datagram
+	 * @param address the IP address of the sender
+	 * @param delay the time since the previous datagram, in nanoseconds
 	 */
 	record Datagram(NodeName node, InetAddress address, long delay) {
 
