@@ -198,7 +198,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void whenSetHasOver1000ElementsOfMixedTypesShouldRejectItOnWriteAndRead() {
+	void setOfOver1000ElementsOfMixedTypesShouldBeRejected() {
 		Set<Object> mixed = IntStream.rangeClosed(0, 1000)
 			.mapToObj((i) -> (i % 2 == 0) ? (Object) i : String.valueOf(i))
 			.collect(Collectors.toSet());
@@ -217,7 +217,7 @@ class MessageCodecTests {
 
 	@Test
 	@Timeout(20)
-	void whenHugeIntegerIsReadAsAnotherTypeShouldFailQuickly() {
+	void readShouldThrowQuicklyWhenAHugeIntegerDoesNotFitTheRequestedType() {
 		Object huge = BigInteger.ONE.shiftLeft(100_000_000);
 		for (boolean typed : new boolean[] { true, false }) {
 			for (Object value : List.of(huge, List.of(huge), Map.of("a", huge))) {
@@ -233,7 +233,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void whenJsonHasTooManyValuesShouldRefuseItOnWriteAndRead() {
+	void jsonWithTooManyValuesShouldBeRejected() {
 		byte[][] halves = { objects(JsonBudget.MAX_VALUES / 4), objects(JsonBudget.MAX_VALUES / 4 + 1) };
 		Term both = ListTerm.of(BinaryTerm.of(halves[0]), BinaryTerm.of(halves[1]));
 		assertThatExceptionOfType(UnreadableMessageException.class).isThrownBy(
@@ -302,7 +302,7 @@ class MessageCodecTests {
 	}
 
 	@Test
-	void whenPeerIsBeamNodeShouldWritePlainErlangTermsWithoutJavaTypeInformation() {
+	void whenRecipientIsABeamNodeShouldOmitJavaTypeInformation() {
 		assertThat(this.codec.write(List.of(1, "a", new byte[] { 65 }, Map.of("k", true)), false))
 			.hasToString("[1,<<\"a\">>,<<\"A\">>,#{<<\"k\">> => true}]");
 		assertThat(this.codec.write(List.of(new Quote("ACME")), false))

@@ -20,10 +20,10 @@ import io.macula.gossip.testing.ParserCost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Fuzz tests for {@link MessageCodec}. Reading any message must either return the
- * requested type or throw an {@link UnreadableMessageException}. If a message carries
- * Java type information and contains no JSON, its value must also survive being written
- * and read again.
+ * Fuzz tests for {@link MessageCodec}. Reading a message must either return a value of
+ * the requested type or throw an {@link UnreadableMessageException}. If a readable
+ * message has Java type information, the test also writes the value and reads it back.
+ * The value must be unchanged.
  */
 class MessageFuzzTests {
 

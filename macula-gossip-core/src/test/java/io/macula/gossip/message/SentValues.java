@@ -43,8 +43,8 @@ public final class SentValues {
 		Arbitrary<Object> inner = Arbitraries.lazy(() -> nested(depth - 1));
 		Arbitrary<Object> lists = inner.list().ofMaxSize(5).map(Object.class::cast);
 		Arbitrary<Object> sets = keys().set().ofMaxSize(5).map(Object.class::cast);
-		// Generate only maps whose keys encode to distinct terms, because the codec
-		// rejects a map that has both 1 and 1L as keys, for example
+		// The codec rejects a map in which two keys encode to the same Erlang term, such
+		// as 1 and 1L. Do not generate such maps.
 		Arbitrary<Object> maps = Arbitraries.maps(keys(), inner)
 			.uniqueKeys((key) -> Kind.of(key).write(key))
 			.ofMaxSize(5)
@@ -59,7 +59,8 @@ public final class SentValues {
 	}
 
 	/**
-	 * Return values of the comparable types, for use as map keys and set elements.
+	 * Return a generator of values that implement {@link Comparable}. The values serve as
+	 * map keys and set elements.
 	 */
 	private static Arbitrary<Object> keys() {
 		Arbitrary<String> texts = Arbitraries.strings()
