@@ -62,7 +62,7 @@ class LinkedMessageTests {
 	}
 
 	@Test
-	void whenHandlersWaitForEachOtherShouldRunThemConcurrently() throws Exception {
+	void differentHandlersShouldRunConcurrently() throws Exception {
 		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1");
 		CountDownLatch allAreCalled = new CountDownLatch(20);
 		for (int i = 0; i < 20; i++) {

@@ -53,7 +53,7 @@ class LocalMessageTests {
 	}
 
 	@Test
-	void whenAMessageIsSentToTheLocalNodeShouldHandleItOnAHandlerThread() {
+	void messageToTheLocalNodeShouldBeHandledOnAHandlerThread() {
 		CompletableFuture<String> handled = new CompletableFuture<>();
 		this.messenger.register("log",
 				(message) -> handled.complete(message.node() + " " + Thread.currentThread().getName()));

@@ -130,15 +130,16 @@ class MessageTypesTests {
 	}
 
 	@Test
-	void whenMessageIsMalformedShouldFailOnlyThatMessage() throws Exception {
+	void malformedMessageShouldNotAffectLaterMessagesOnTheSameLink() throws Exception {
 		try (DistributionNode c = linked()) {
 			a.getMessenger().register("mirror", GossipMessage::body);
 			Term mark = AtomTerm.of("$java");
 			assertFails(c.call(A, "mirror", TupleTerm.of(mark, BinaryTerm.ofUtf8("4"), AtomTerm.of("x")), CALL_TIMEOUT),
 					Reason.REQUEST_UNREADABLE, Side.THERE, "cannot read the request");
 			c.send(A, "mirror", TupleTerm.of(mark, BinaryTerm.ofUtf8("lll"), Term.of(List.of())));
-			// The link still works. The atom 'ok' has no Java type information, so the
-			// handler receives it as a string, as it would from an Erlang node.
+			// Check that the link still works. The request is the Erlang atom 'ok',
+			// without Java type information. The handler therefore receives and returns a
+			// string.
 			assertThat(c.call(A, "mirror", AtomTerm.of("ok"), CALL_TIMEOUT).get(10, TimeUnit.SECONDS))
 				.hasToString("{'$java',<<\"s\">>,<<\"ok\">>}");
 			assertThat(c.links()).hasSize(1);
