@@ -67,7 +67,7 @@ class GroupChannelTests {
 	}
 
 	@Test
-	void whenChannelSendsUnicastToItselfShouldRecognizeTheDatagramAsItsOwn() throws Exception {
+	void channelShouldRecognizeItsOwnUnicastDatagram() throws Exception {
 		try (GroupChannel channel = open()) {
 			channel.send(new InetSocketAddress("127.0.0.1", this.group.getPort()), bytes("hello"));
 			assertThat(receive(channel).origin()).isEqualTo(Origin.OWN);
@@ -144,7 +144,7 @@ class GroupChannelTests {
 	}
 
 	@Test
-	void whenConfiguredInterfaceIsMissingShouldReportAProblemInsteadOfFailing() throws Exception {
+	void channelShouldReportAProblemWhenTheConfiguredInterfaceIsMissing() throws Exception {
 		try (GroupChannel channel = open("nosuch7", this.group.getPort())) {
 			assertThat(channel.interfaces()).isEmpty();
 			NetworkState network = channel.poll();
@@ -179,7 +179,7 @@ class GroupChannelTests {
 
 	@Test
 	@Timeout(10)
-	void receiveShouldReturnImmediatelyAfterAnEarlierCallToWakeUp() throws Exception {
+	void receiveShouldReturnImmediatelyWhenWakeUpWasAlreadyCalled() throws Exception {
 		try (GroupChannel channel = open()) {
 			channel.wakeUp();
 			channel.receive(ByteBuffer.allocate(100), TIMEOUT, (datagram, source, arrival, origin) -> {

@@ -39,7 +39,7 @@ class InterfaceChoiceTests {
 	}
 
 	@Test
-	void whenWindowsRoutesThroughAVirtualAdapterShouldChooseThePhysicalOne() {
+	void whenWindowsRoutesThroughAVirtualAdapterShouldChooseThePhysicalAdapter() {
 		assertThat(rules(WINDOWS, List.of()).automatic(IpLiteral.parse("172.20.0.1"), true).interfaces())
 			.extracting(InterfaceBinding::name)
 			.containsExactly("wlan0");
@@ -55,7 +55,7 @@ class InterfaceChoiceTests {
 	}
 
 	@Test
-	void whenConfiguredNameIsOnlyAPrefixShouldNotMatchInterface() {
+	void configuredNameShouldNotMatchAnInterfaceWhoseNameOnlyStartsTheSame() {
 		assertThat(rules(List.of(adapter("eth10", "eth10", "10.0.0.1")), List.of()).configured(List.of("eth1"))
 			.interfaces()).isEmpty();
 	}

@@ -29,7 +29,7 @@ class InterfaceRulesTests {
 	private static final LocalInterface DOCKER0 = lan("docker0", false, false, true, "172.17.0.1");
 
 	@Test
-	void shouldChooseTheInterfaceOfTheSystemsRouteToTheMulticastGroup() {
+	void shouldChooseTheInterfaceThroughWhichTheSystemRoutesMulticast() {
 		InterfaceBinding chosen = automatic("10.0.0.6", LO, ETH0, WLAN0);
 		assertThat(chosen.name()).isEqualTo("wlan0");
 		assertThat(chosen.address()).isEqualTo(address("10.0.0.6"));
@@ -94,7 +94,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void shouldKeepLanInterfaceUntilItDisappears() {
+	void shouldKeepUsingTheCurrentLanInterfaceWhileThatInterfaceExists() {
 		InterfaceBinding used = automatic(null, LO, ETH0, WLAN0);
 		InterfaceBindings kept = rules(GROUP, List.of(LO, WLAN0, ETH0), List.of(used), null)
 			.automatic(address("10.0.0.6"), false);
@@ -105,7 +105,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void whenLanAppearsShouldSwitchFromLoopbackOrVpn() {
+	void whenALanInterfaceAppearsShouldStopUsingLoopbackOrVpn() {
 		for (LocalInterface nonLan : List.of(LO, TUN0)) {
 			InterfaceBinding used = automatic(null, nonLan);
 			InterfaceBindings bindings = rules(GROUP, List.of(nonLan, ETH0), List.of(used), null).automatic(null, true);
@@ -126,12 +126,12 @@ class InterfaceRulesTests {
 	}
 
 	/**
-	 * An interface with only a link-local address has either just connected or is on a
-	 * network that assigns no addresses. A working fallback interface is therefore
-	 * preferred.
+	 * An interface has only a link-local address if it has just connected, or if its
+	 * network assigns no addresses. The node therefore keeps using the working interface
+	 * that it switched to earlier.
 	 */
 	@Test
-	void whenOriginalLanInterfaceReturnsWithOnlyALinkLocalAddressShouldNotSwitchBackToIt() {
+	void shouldNotSwitchBackToAnInterfaceThatHasOnlyALinkLocalAddress() {
 		InterfaceBinding original = automatic(null, ETH0);
 		InterfaceBinding fallback = automatic(null, WLAN0);
 		LocalInterface linkLocalOnly = lan("eth0", false, false, true, "169.254.7.7");
@@ -196,7 +196,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void whenConfiguredByIndexShouldMatchInterface() {
+	void interfaceShouldBeSelectableByIndex() {
 		assertThat(configured(String.valueOf(ETH0.index()))).extracting(InterfaceBinding::name).containsExactly("eth0");
 	}
 
@@ -236,7 +236,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void whenConfiguredByNameAddressOrNetworkShouldMatchInterfaces() {
+	void interfacesShouldBeSelectableByNameOrAddressOrSubnet() {
 		assertThat(configured("eth0")).extracting(InterfaceBinding::name).containsExactly("eth0");
 		assertThat(configured("10.0.0.6")).extracting(InterfaceBinding::address).containsExactly(address("10.0.0.6"));
 		assertThat(configured("10.0.0.0/8")).extracting(InterfaceBinding::name).containsExactly("wlan0", "tun0");

@@ -34,7 +34,7 @@ class LocalNetworksTests {
 	}
 
 	@Test
-	void senderOutsideAllLocalSubnetsShouldMatchAnyInterface() {
+	void senderOutsideAllLocalSubnetsShouldMatchEveryInterface() {
 		assertThat(this.networks.mayComeFrom(2, IpLiteral.parse("fd55::9"))).isTrue();
 		assertThat(this.networks.mayComeFrom(3, IpLiteral.parse("fd55::9"))).isTrue();
 	}

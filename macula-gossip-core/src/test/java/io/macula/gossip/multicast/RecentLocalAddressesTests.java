@@ -31,7 +31,7 @@ class RecentLocalAddressesTests {
 	}
 
 	@Test
-	void whenAddressIsAddedAgainShouldRestartItsExpiry() {
+	void addingAnAddressAgainShouldPostponeItsExpiry() {
 		this.addresses.add(source(1));
 		this.now = Duration.ofSeconds(20).toNanos();
 		this.addresses.add(source(1));
