@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link FairHostExecutor}. Tasks are handed to a queue instead of a thread
- * pool. Each test runs the queued tasks itself, and so controls when their permits are
- * released.
+ * Tests for {@link FairHostExecutor}. The executor under test puts each started task into
+ * a queue instead of a thread pool. A test runs the queued tasks itself, and so decides
+ * when each task releases its permit.
  */
 class FairHostExecutorTests {
 
@@ -32,7 +32,7 @@ class FairHostExecutorTests {
 	private final FairHostExecutor executor = new FairHostExecutor(this.running::add, 4, 10, this.now::get);
 
 	@Test
-	void oneBusyHostShouldUseAtMostHalfOfThePermitsSoThatOtherHostsCanRun() {
+	void oneBusyHostShouldUseAtMostHalfOfThePermits() {
 		for (int i = 0; i < 5; i++) {
 			submit("noisy" + i, "noisy", false, true);
 		}
@@ -41,7 +41,7 @@ class FairHostExecutorTests {
 		assertThat(this.running).hasSize(3);
 		submit("b", "b", false, true);
 		assertThat(this.running)
-			.as("tasks for unknown hosts use only three of the four permits, because one is reserved for known hosts")
+			.as("tasks for unknown hosts use only three of the four permits, because the fourth permit is reserved for known hosts")
 			.hasSize(3);
 		finishAll();
 		assertThat(this.done).containsExactly("noisy0", "noisy1", "a", "noisy2", "b", "noisy3", "noisy4");
@@ -148,7 +148,7 @@ class FairHostExecutorTests {
 	}
 
 	@Test
-	void whenNoThreadIsAvailableShouldDropTasksWithReason() {
+	void whenNoThreadIsAvailableShouldDropTasksAndReportWhy() {
 		FairHostExecutor none = new FairHostExecutor((task) -> {
 			throw new RejectedExecutionException("full");
 		}, 1, 1, this.now::get);

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SocketErrorsTests {
 
 	@Test
-	void whenMacOsReportsNoRouteShouldNameTheLocalNetworkPermission() {
+	void noRouteErrorOnMacOsShouldMentionTheLocalNetworkPermission() {
 		assertThat(SocketErrors.describe(new NoRouteToHostException("Keine Route"), "Mac OS X"))
 			.startsWith("Keine Route")
 			.contains("Privacy & Security > Local Network");

@@ -84,7 +84,7 @@ class SocketsTests {
 	}
 
 	@Test
-	void whenSocketIsClosedWhileConnectingShouldFailWithoutRetrying() {
+	void connectShouldThrowWithoutRetryingWhenTheSocketIsClosed() {
 		assertThatIOException().isThrownBy(() -> Sockets.connect(this.address, 10_000, (socket) -> {
 			this.created.add(socket);
 			QuietClose.close(socket);
