@@ -51,9 +51,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
- * Tests for an attacker without the key who makes nodes dial it and then relays their
- * handshakes. With {@code connect-to=announced} the attack succeeds, which shows that the
- * attack scripts work.
+ * Tests for handshake relay attacks. An attacker who lacks the cluster's key makes a
+ * victim node dial the attacker. The attacker then relays the victim's handshake to a
+ * real node. The attack succeeds with {@code connect-to=announced}, which shows that the
+ * simulated attack works.
  */
 @Tag("timed")
 @Tag("once")
@@ -75,7 +76,7 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void nodeShouldAbortWhenAnAttackerRelaysTheNodesOwnHandshakeBack() throws Exception {
+	void nodeShouldAbortTheConnectionWhenItsOwnHandshakeIsRelayedBack() throws Exception {
 		startVictim((builder) -> builder.links((links) -> links.setConnectTo(ConnectTo.ANNOUNCED)));
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			announce("MACULA_GOSSIP:evil@127.0.0.1");
@@ -100,7 +101,7 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void diallingAnyAnnouncedNodeShouldAllowAHandshakeRelayAttack() throws Exception {
+	void handshakeRelayAttackShouldSucceedWhenTheVictimDialsEveryAnnouncedNode() throws Exception {
 		startVictim((builder) -> builder.links((links) -> links.setConnectTo(ConnectTo.ANNOUNCED)));
 		node("other@127.0.0.1", (builder) -> builder).start();
 		await().until(() -> this.recorder.events.contains("NodeUpEvent other@127.0.0.1"));
@@ -113,7 +114,7 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void whenConnectToSettingIsDefaultShouldNotDialAnAttackerWhoAnnouncesItself() throws Exception {
+	void victimWithDefaultSettingsShouldNotDialAnAnnouncedAttacker() throws Exception {
 		GossipClusterService victim = startVictim((builder) -> builder);
 		GossipClusterService other = node("other@127.0.0.1", (builder) -> builder);
 		other.start();
@@ -133,12 +134,12 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void whenConfiguredToDialAnyAnnouncedNodeShouldAlsoActOnAReplayedAnnouncement() throws Exception {
+	void replayedAnnouncementShouldCauseADialWhenTheVictimDialsEveryAnnouncedNode() throws Exception {
 		replay(ConnectTo.ANNOUNCED, true);
 	}
 
 	@Test
-	void whenPeerAnswersTheChallengeWithTheOldCookieShouldDialItOnlyWithTheOldCookie() throws Exception {
+	void dialShouldUseOnlyTheOldCookieWhenTheChallengeWasAnsweredWithThatCookie() throws Exception {
 		victimRotatingItsCookie().start();
 		try (ServerSocket server = this.script.listenAs("evil"); DatagramChannel evil = Loopback.openSender()) {
 			ChallengeFormat old = new ChallengeFormat(List.of(ChallengeFormat.key("", "old")));
@@ -154,7 +155,7 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void whenBrokenLinkUsedTheOldCookieShouldRedialOnlyWithThatCookie() throws Exception {
+	void redialShouldUseOnlyTheOldCookieWhenThePreviousLinkUsedThatCookie() throws Exception {
 		GossipClusterService victim = victimRotatingItsCookie();
 		victim.start();
 		await().until(() -> victim.getAnnouncementCount(AnnouncementResult.SENT) > 0);
@@ -170,13 +171,12 @@ class AdmissionAttackTests {
 	}
 
 	/**
-	 * After a link breaks, a BEAM node is redialled without a UDP challenge. A JVM node
-	 * that does not answer the challenge must not be mistaken for a BEAM node. Otherwise,
-	 * an attacker who takes over the JVM node's name would receive a handshake made with
-	 * the cookie.
+	 * After a link breaks, a BEAM node is redialled without a UDP challenge, but a JVM
+	 * node must answer a challenge first. Otherwise, an attacker could take over the JVM
+	 * node's name and receive a handshake that is authenticated with the cookie.
 	 */
 	@Test
-	void whenLinkToAJvmNodeBreaksShouldNotRedialUnlessThatNodeAnswersAChallenge() throws Exception {
+	void disconnectedJvmNodeShouldNotBeRedialledUntilItAnswersAChallenge() throws Exception {
 		GossipClusterService victim = startVictim((builder) -> builder);
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			Socket link = this.script.linkAsJvm(this.script.portOf("victim"), EVIL.value(),
@@ -221,8 +221,8 @@ class AdmissionAttackTests {
 	}
 
 	/**
-	 * Keep announcing the attacker's node, and answer each challenge with a response that
-	 * is signed by the given format.
+	 * Act as the attacker's node: keep sending announcements, and answer every challenge.
+	 * The responses are signed with the key in {@code format}.
 	 */
 	private void announceAndRespond(DatagramChannel evil, ChallengeFormat format, int port) {
 		try (Selector selector = Selector.open()) {
@@ -237,7 +237,7 @@ class AdmissionAttackTests {
 						evil.send(ByteBuffer.wrap(format.response(challenge, port, 77, false)), source);
 					}
 				}
-				// Announce again after a challenge, or after an interval
+				// Wait until a challenge arrives or one announcement interval has passed
 				selector.select(TestCluster.INTERVAL.toMillis());
 				selector.selectedKeys().clear();
 			}
@@ -260,8 +260,8 @@ class AdmissionAttackTests {
 			recorded = record(groupListener, "MACULA_GOSSIP:" + name);
 		}
 		NodeName node = NodeName.of(name + "@127.0.0.1");
-		// Wait for a link, because its handshake informs the victim that the member can
-		// answer UDP challenges
+		// Wait until the member has linked to the victim. The victim learns from the
+		// handshake that the member can answer UDP challenges.
 		await().until(() -> victim.getConnected().contains(node));
 		member.stop();
 		await().until(() -> !victim.getConnected().contains(node));

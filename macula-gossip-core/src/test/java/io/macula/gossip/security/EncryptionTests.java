@@ -76,7 +76,7 @@ class EncryptionTests {
 	}
 
 	@Test
-	void whenEncryptionIsRequiredShouldRefuseAnUnencryptedPeerWithAnExplanation(CapturedOutput output) {
+	void nodeThatRequiresEncryptionShouldExplainWhyItRefusesAnUnencryptedLink(CapturedOutput output) {
 		GossipClusterService strict = node("a", Encryption.REQUIRED);
 		GossipClusterService clear = node("b", Encryption.OFF);
 		strict.start();
@@ -114,7 +114,7 @@ class EncryptionTests {
 	}
 
 	@Test
-	void whenAPeerStallsInTheTlsHandshakeShouldDisconnectItWithoutBlockingOtherLinks() throws IOException {
+	void stalledTlsHandshakeShouldTimeOutWithoutBlockingOtherLinks() throws IOException {
 		int port = Loopback.freePort();
 		GossipClusterService node = node("a",
 				(builder) -> builder.secret("hush").links((links) -> links.setPort(port)));

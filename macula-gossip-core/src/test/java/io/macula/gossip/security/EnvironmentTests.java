@@ -70,7 +70,7 @@ class EnvironmentTests {
 	}
 
 	@Test
-	void whenEnvironmentIsInvalidOrSetInHeartbeatModeShouldRejectTheConfiguration() {
+	void environmentSettingShouldBeRejectedWhenInvalidOrUsedInHeartbeatMode() {
 		assertThatExceptionOfType(GossipConfigurationException.class)
 			.isThrownBy(() -> start("a", (builder) -> builder.environment("two words")))
 			.withMessageContaining("environment");

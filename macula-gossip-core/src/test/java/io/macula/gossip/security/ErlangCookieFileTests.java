@@ -24,9 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a node of an open cluster accepts the cookie in its user's
- * {@code .erlang.cookie}, but never uses that cookie for outgoing connections. If it did,
- * an attacker could relay the handshake to the user's BEAM nodes.
+ * Tests for how a node in an open cluster uses the cookie in the user's
+ * {@code .erlang.cookie} file. The node accepts that cookie on incoming connections, but
+ * never uses the cookie on outgoing connections. Otherwise, an attacker could relay the
+ * node's handshake to the user's BEAM nodes.
  */
 @Timeout(60)
 class ErlangCookieFileTests {
@@ -63,19 +64,19 @@ class ErlangCookieFileTests {
 	}
 
 	@Test
-	void whenPeerRefusesTheDefaultCookieShouldNotRetryWithTheCookieFromTheFile() throws Exception {
+	void whenRemoteNodeRefusesTheDefaultCookieShouldNotRetryWithTheCookieFromTheFile() throws Exception {
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			assertDialsUseOnlyTheOpenClusterCookie(server);
 		}
 	}
 
 	@Test
-	void whenPeerHasLinkedWithTheCookieFromTheFileShouldNotUseThatCookieToRedial() throws Exception {
+	void redialShouldNotUseTheCookieFromTheFileEvenIfThePreviousLinkUsedThatCookie() throws Exception {
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			this.script.link(this.script.portOf("victim"), EVIL, "from-file").close();
 			assertDialsUseOnlyTheOpenClusterCookie(server);
 		}
-		assertThat(this.victim.seen(EVIL)).as("events for the peer that linked with the cookie from the file")
+		assertThat(this.victim.seen(EVIL)).as("events for the remote node that linked with the cookie from .erlang.cookie")
 			.contains("up " + EVIL);
 	}
 
@@ -88,8 +89,8 @@ class ErlangCookieFileTests {
 	}
 
 	/**
-	 * Accept the victim's next connection. Announcements are repeated until the victim's
-	 * back-off ends and it dials.
+	 * Keep announcing the attacker's node until the victim dials the attacker, and return
+	 * the accepted connection.
 	 */
 	private Socket accept(ServerSocket server) throws IOException {
 		server.setSoTimeout(100);

@@ -66,7 +66,7 @@ class KeyRotationTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void whenKeysAreRotatedByRollingRestartsShouldReportOnlyTheStoppedNodesDown(ConnectionMode mode) {
+	void rollingKeyRotationShouldCauseDownEventsOnlyForRestartedNodes(ConnectionMode mode) {
 		NAMES.forEach((name) -> start(name, mode, OLD));
 		awaitFullMesh();
 		this.load.initialize();
@@ -77,8 +77,8 @@ class KeyRotationTests {
 		stop(absent);
 		present.forEach((name) -> restart(name, mode, OLD_AND_NEW));
 		present.forEach((name) -> restart(name, mode, NEW_AND_OLD));
-		// The absent node returns with the keys of the first rotation step, one step
-		// behind the others
+		// Start the node that was stopped before the rotation. Its primary key is still
+		// the old key, while the other nodes have switched to the new key.
 		start(absent, mode, OLD_AND_NEW);
 		awaitFullMesh();
 		restart(absent, mode, NEW_AND_OLD);
@@ -98,7 +98,7 @@ class KeyRotationTests {
 			}
 			Map<String, Integer> restarts = new TreeMap<>();
 			run.stopsOfOthers.forEach((name, times) -> restarts.put("NodeDownEvent " + name + reason, times));
-			assertThat(downs).as("down events that %s reported between its start and its stop", run.name)
+			assertThat(downs).as("down events that node %s reported while it was running", run.name)
 				.isEqualTo(restarts);
 		}
 	}
@@ -163,8 +163,8 @@ class KeyRotationTests {
 	}
 
 	/**
-	 * A node's lifetime from one start to the next stop. It counts how often each of the
-	 * other nodes was stopped in that period.
+	 * One run of a node, from start to stop. The record also counts how often each other
+	 * node was stopped during this run.
 	 */
 	private record NodeRun(String name, GossipClusterService service, TestCluster.Recorder recorder,
 			Map<String, Integer> stopsOfOthers) {

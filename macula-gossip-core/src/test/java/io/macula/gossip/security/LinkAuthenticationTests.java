@@ -69,7 +69,7 @@ class LinkAuthenticationTests {
 	}
 
 	@Test
-	void whenPeerHasADifferentCookieShouldReportACookieErrorInsteadOfLinking() {
+	void nodeShouldReportACookieErrorWhenTheRemoteNodeHasADifferentCookie() {
 		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1",
 				(builder) -> builder.links((links) -> links.setCookie("another")));
 		this.a.start();
@@ -80,7 +80,7 @@ class LinkAuthenticationTests {
 	}
 
 	@Test
-	void whenPeerHasANewCookieAndAcceptsTheOldOneShouldLink() {
+	void nodesShouldLinkWhenTheNodeWithTheNewCookieStillAcceptsTheOldCookie() {
 		GossipClusterService b = this.cluster.linkedNode("b@127.0.0.1", (builder) -> builder.links((links) -> {
 			links.setCookie("new");
 			links.setAcceptedCookies(List.of("cookie"));
@@ -91,7 +91,7 @@ class LinkAuthenticationTests {
 	}
 
 	@Test
-	void whenNodesHaveDifferentSecretsButAcceptEachOthersSecretShouldLink() {
+	void nodesWithDifferentSecretsShouldLinkWhenEachAcceptsBothSecrets() {
 		GossipClusterService before = rotating("before@127.0.0.1", "old", List.of("new"));
 		GossipClusterService after = rotating("after@127.0.0.1", "new", List.of("old"));
 		before.start();

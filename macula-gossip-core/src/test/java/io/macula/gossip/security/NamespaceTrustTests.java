@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a node resists a hostile host on its LANs. The hostile host uses node names
- * that belong to other hosts. It also connects to services that are meant only for local
- * programs or for a different LAN.
+ * Tests that a node resists a hostile host on the same LAN. The hostile host uses node
+ * names that belong to other hosts. The hostile host also connects to services that are
+ * meant only for local programs or for a different LAN.
  */
 @Tag("timed")
 @Tag("once")
@@ -37,15 +37,16 @@ class NamespaceTrustTests {
 			+ "timeout 10 od -An -tx1 -N2 <&3";
 
 	/**
-	 * A script that requests the registered names from an EPMD. It prints the last two
-	 * bytes of the EPMD's port and then the names, or nothing if the connection is
-	 * refused.
+	 * A script that asks an EPMD for its registered node names. The script prints the
+	 * port number from the response (two bytes), followed by the names. It prints nothing
+	 * if the connection is refused.
 	 */
 	private static final String NAMES = "exec 3<>/dev/tcp/%s/%s; printf '\\x00\\x01n' >&3; timeout 10 cat <&3 2>/dev/null | tail -c +3";
 
 	/**
-	 * A script that starts a handshake as the node {@code billing-17} of a given host. It
-	 * prints the status in the response, or nothing if the connection is refused.
+	 * A script that starts a handshake under the node name {@code billing-17@<host>}. The
+	 * script prints the handshake status that it receives, or nothing if the connection
+	 * is refused.
 	 */
 	private static final String BEGIN_HANDSHAKE = "exec 3<>/dev/tcp/%s/%s; "
 			+ "printf '\\x00\\x23N\\x00\\x00\\x00\\x0d\\x07\\xdf\\x7f\\xbd\\x00\\x00\\x00\\x42\\x00\\x14billing-17@%s' >&3; "
@@ -102,7 +103,7 @@ class NamespaceTrustTests {
 	}
 
 	@Test
-	void whenRemoteHostConnectsOnAnInterfaceThatIsNotConfiguredShouldRefuseTheConnection() {
+	void nodeShouldRefuseRemoteConnectionsOnAnInterfaceThatIsNotConfigured() {
 		awaitErrors("open");
 		lan.run("plug", 1, 2);
 		lan.run("plug", 2, 2);
@@ -144,8 +145,8 @@ class NamespaceTrustTests {
 	}
 
 	/**
-	 * Wait until the legitimate node is up, and each expected error has appeared in the
-	 * victim's status at least once.
+	 * Wait until the victim reports a node as up, and until the victim's status has shown
+	 * an error for each of the given prefixes.
 	 */
 	private static void awaitErrors(String cluster, String... prefixes) {
 		Set<String> seen = new TreeSet<>();
