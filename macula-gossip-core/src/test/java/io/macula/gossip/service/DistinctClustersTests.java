@@ -29,21 +29,21 @@ class DistinctClustersTests {
 	private final Map<String, GossipClusterService> services = new LinkedHashMap<>();
 
 	@Test
-	void whenTwoClustersHaveTheSameNameShouldFail() {
+	void clustersWithTheSameNameShouldBeRejected() {
 		add("first", (builder) -> builder.cluster("orders"));
 		add("second", (builder) -> builder.cluster("orders").port(1));
 		assertRefused("cluster: ", "'first' and 'second'", "'orders'", "cluster(name)");
 	}
 
 	@Test
-	void whenTwoOpenClustersShareGroupAndPortShouldFail() {
+	void openClustersWithTheSameGroupAndPortShouldBeRejected() {
 		add("first", (builder) -> builder);
 		add("second", (builder) -> builder.cluster("audit"));
 		assertRefused("port: ", "'default' and 'audit'", "230.1.1.251", "45892");
 	}
 
 	@Test
-	void whenClustersOnTheSameGroupAndPortAcceptTheSameSecretShouldFail() {
+	void clustersOnTheSameGroupAndPortShouldBeRejectedWhenBothAcceptTheSameSecret() {
 		add("first", (builder) -> builder.secret("old"));
 		add("second", (builder) -> builder.cluster("audit").secret("new").acceptedSecrets(List.of("old")));
 		// The clusters conflict because both accept the cookie that is derived from the
@@ -52,14 +52,14 @@ class DistinctClustersTests {
 	}
 
 	@Test
-	void heartbeatModeClustersShouldNotShareAPortIfOnlyOneHasASecret() {
+	void heartbeatClustersOnTheSamePortShouldBeRejectedWhenOnlyOneClusterHasASecret() {
 		add("first", (builder) -> builder.connectionMode(ConnectionMode.HEARTBEAT));
 		add("second", (builder) -> builder.connectionMode(ConnectionMode.HEARTBEAT).cluster("audit").secret("s"));
 		assertRefused("port: ", "'default' and 'audit'", "230.1.1.251", "45892");
 	}
 
 	@Test
-	void clustersThatDifferInSecretPortGroupProtocolOrInterfacesShouldBeAccepted() {
+	void clustersShouldBeAcceptedWhenTheirSecretsOrNetworkSettingsDiffer() {
 		add("first", (builder) -> builder.secret("one").interfaces(List.of("10.0.0.1")));
 		add("key", (builder) -> builder.cluster("key").secret("two"));
 		add("port", (builder) -> builder.cluster("port").secret("one").port(1));
@@ -72,7 +72,7 @@ class DistinctClustersTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void whenClusterWithUnicastPeersSharesItsPortWithAnotherClusterShouldWarn(CapturedOutput output) {
+	void checkShouldWarnWhenAClusterWithPeersSharesItsPortWithAnotherCluster(CapturedOutput output) {
 		add("first", (builder) -> builder.secret("one").peers(List.of("10.0.0.1")));
 		add("second", (builder) -> builder.cluster("audit").secret("two"));
 		assertThatNoException().isThrownBy(() -> DistinctClusters.check(this.services));
@@ -80,7 +80,7 @@ class DistinctClustersTests {
 	}
 
 	@Test
-	void whenTwoClustersShareANodeNameOrLinkPortShouldFail() {
+	void clustersWithTheSameNodeNameOrTheSameLinkPortShouldBeRejected() {
 		add("first", (builder) -> builder.nodeName("a@10.0.0.1"));
 		add("second", (builder) -> builder.cluster("audit").port(1).nodeName("a@10.1.0.1"));
 		assertRefused("node-name: ", "'default' and 'audit'", "'a'", "nodeName(name)");

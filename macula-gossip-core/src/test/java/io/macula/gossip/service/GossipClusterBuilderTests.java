@@ -40,7 +40,7 @@ class GossipClusterBuilderTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "10.0.0.1", "localhost", "", "230.1.1", "fe80::1" })
-	void whenGroupIsNotAMulticastAddressShouldFail(String addr) {
+	void buildShouldThrowWhenTheGroupIsNotAMulticastAddress(String addr) {
 		assertRefused((builder) -> builder.addr(addr), "addr: '%s'".formatted(addr), "multicast address",
 				"224.0.0.0/4");
 	}
@@ -53,7 +53,7 @@ class GossipClusterBuilderTests {
 	}
 
 	@Test
-	void whenNodesCanJoinWithoutASecretOrPrivateCookieShouldReportTheClusterAsOpen() {
+	void clusterShouldCountAsOpenWhenNodesCanJoinWithoutAPrivateSecretOrCookie() {
 		assertThat(isOpen((builder) -> builder)).isTrue();
 		assertThat(isOpen((builder) -> builder.secret("s"))).isFalse();
 		assertThat(isOpen((builder) -> builder.links((links) -> links.setCookie("cookie")))).isFalse();
@@ -73,20 +73,20 @@ class GossipClusterBuilderTests {
 	}
 
 	@Test
-	void whenGroupHasAnIpv6ScopeAndInterfacesAreAlsoSetShouldFail() {
+	void buildShouldThrowWhenAScopedIpv6GroupIsCombinedWithTheInterfacesSetting() {
 		assertRefused((builder) -> builder.addr("ff02::251%eth0").interfaces(List.of("eth1")), "interfaces: ", "[eth1]",
 				"ff02::251%eth0");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { " ", "192.168.1", "192.168.1.256", "192.168.0.0/33", "fd00::/8/8", "eth0/24" })
-	void whenInterfaceIsInvalidShouldFail(String pattern) {
+	void buildShouldThrowWhenAnInterfaceIsInvalid(String pattern) {
 		assertRefused((builder) -> builder.interfaces(List.of(pattern)), "interfaces: '%s'".formatted(pattern),
 				"not a network interface");
 	}
 
 	@Test
-	void whenInterfaceAndGroupHaveDifferentIpVersionsShouldFail() {
+	void buildShouldThrowWhenInterfaceAndGroupHaveDifferentIpVersions() {
 		for (String pattern : List.of("fd00::/8", "fe80::7%eth7", "::1")) {
 			assertRefused((builder) -> builder.interfaces(List.of("10.0.0.0/8", pattern)),
 					"interfaces: '%s'".formatted(pattern), "230.1.1.251", "IP version");
@@ -96,36 +96,36 @@ class GossipClusterBuilderTests {
 	}
 
 	@Test
-	void whenBroadcastAddressIsUsedWithTtlZeroShouldFail() {
+	void buildShouldThrowWhenABroadcastAddressIsUsedWithATtlOfZero() {
 		assertRefused((builder) -> builder.addr("255.255.255.255").ttl(0), "ttl: ", "broadcast", "macula.gossip.addr");
 	}
 
 	@Test
-	void whenPeerIsInvalidShouldFail() {
+	void buildShouldThrowWhenAPeerAddressIsInvalid() {
 		assertRefused((builder) -> builder.peers(List.of("db.example", "10.0.0.300")), "peers: '10.0.0.300'",
 				"not a host name or address");
 	}
 
 	@ParameterizedTest
 	@ValueSource(ints = { -1, 0, 65536 })
-	void whenPortIsInvalidShouldFail(int port) {
+	void buildShouldThrowWhenThePortIsInvalid(int port) {
 		assertRefused((builder) -> builder.port(port), "port: " + port, "1 to 65535");
 	}
 
 	@ParameterizedTest
 	@ValueSource(ints = { -1, 256 })
-	void whenTtlIsInvalidShouldFail(int ttl) {
+	void buildShouldThrowWhenTheTtlIsInvalid(int ttl) {
 		assertRefused((builder) -> builder.ttl(ttl), "ttl: " + ttl, "255");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "PT0S", "PT-1S", "PT0.009S", "PT1H0.001S" })
-	void whenIntervalIsOutOfRangeShouldFail(Duration interval) {
+	void buildShouldThrowWhenTheAnnouncementIntervalIsOutOfRange(Duration interval) {
 		assertRefused((builder) -> builder.interval(interval), "interval: " + interval, "10ms to 1h");
 	}
 
 	@Test
-	void whenSecretIsEmptyShouldFail() {
+	void buildShouldThrowWhenTheSecretIsEmpty() {
 		assertRefused((builder) -> builder.secret(""), "secret: ", "empty", "open cluster");
 		assertRefused((builder) -> builder.secret("s").acceptedSecrets(List.of(" ")), "accepted-secrets: ", "empty");
 	}
@@ -146,18 +146,18 @@ class GossipClusterBuilderTests {
 	}
 
 	@Test
-	void whenNodeNameIsInvalidShouldFail() {
+	void buildShouldThrowWhenTheNodeNameIsInvalid() {
 		assertRefused((builder) -> builder.nodeName("orders"), "node-name: 'orders'", "name@host");
 	}
 
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 1_000_001 })
-	void whenMaxNodesIsOutOfRangeShouldFail(int maxNodes) {
+	void buildShouldThrowWhenMaxNodesIsOutOfRange(int maxNodes) {
 		assertRefused((builder) -> builder.maxNodes(maxNodes), "max-nodes: " + maxNodes, "1 to 1000000");
 	}
 
 	@Test
-	void whenFailureDetectionTimeoutsAreInvalidShouldFail() {
+	void buildShouldThrowWhenFailureDetectionTimeoutsAreInvalid() {
 		assertRefused((builder) -> builder.failureDetection((limits) -> limits.setDownAfter(Duration.ofSeconds(1))),
 				"failure-detection.down-after: PT1S", "PT1.5S", "three intervals");
 		assertRefused((builder) -> builder.failureDetection((limits) -> {
@@ -167,7 +167,7 @@ class GossipClusterBuilderTests {
 	}
 
 	@Test
-	void whenClusterNameIsBlankShouldFail() {
+	void buildShouldThrowWhenTheClusterNameIsBlank() {
 		assertRefused((builder) -> builder.cluster(" "), "cluster: ", "empty");
 	}
 

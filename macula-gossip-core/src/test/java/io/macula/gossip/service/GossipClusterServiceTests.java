@@ -206,7 +206,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void defaultNodeNameShouldContainApplicationProcessIdAndAddress() {
+	void defaultNodeNameShouldContainTheApplicationNameAndProcessIdAndAddress() {
 		GossipClusterService named = this.cluster.node("ignored@h",
 				(builder) -> builder.nodeName(null).applicationName("orders"));
 		named.start();
@@ -229,7 +229,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void whenListenerBlocksOrThrowsShouldKeepAnnouncingAndTrackingNodes() throws Exception {
+	void nodeShouldKeepWorkingWhenAListenerBlocksOrThrows() throws Exception {
 		CountDownLatch blocked = new CountDownLatch(1);
 		CountDownLatch listenerReleased = new CountDownLatch(1);
 		GossipClusterService troubled = this.cluster.node("troubled@127.0.0.1",
@@ -272,7 +272,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void whenSendersClockIsFiveMinutesAheadShouldRefuseItsLeaveMessage() throws Exception {
+	void leaveMessageShouldBeRefusedWhenTheClockOfItsSenderIsFiveMinutesAhead() throws Exception {
 		Clock ahead = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(5));
 		GossipClusterService skewed = this.cluster.node("skewed@127.0.0.1", (builder) -> builder.clock(ahead));
 		this.a.start();

@@ -29,8 +29,8 @@ import org.springframework.core.convert.ConversionException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that any text given as an address, interface, peer, name or duration either lets
- * the node start or causes a {@link GossipConfigurationException} that names the
+ * Fuzz tests for the address, interface, peer, name and duration settings. Any text must
+ * either be accepted or cause a {@link GossipConfigurationException} that names the
  * property.
  */
 class SettingsFuzzTests {
