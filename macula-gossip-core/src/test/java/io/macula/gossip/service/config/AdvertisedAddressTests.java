@@ -18,28 +18,28 @@ class AdvertisedAddressTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "10.0.0.1:31000", "http://host", "0.0.0.0", "a b", "a@b", "230.1.1.251" })
-	void whenAdvertisedHostIsInvalidShouldFailNamingTheProperty(String host) {
+	void invalidAdvertisedHostShouldCauseAnErrorThatNamesTheProperty(String host) {
 		assertThatExceptionOfType(GossipConfigurationException.class)
 			.isThrownBy(() -> AdvertisedAddress.of(host, null, null))
 			.withMessageContaining("advertised-host");
 	}
 
 	@Test
-	void whenAdvertisedHostDiffersFromTheHostInTheNodeNameShouldFail() {
+	void advertisedHostShouldBeRejectedWhenItDiffersFromTheHostInTheNodeName() {
 		assertThatExceptionOfType(GossipConfigurationException.class)
 			.isThrownBy(() -> AdvertisedAddress.of("10.0.0.1", null, NodeName.of("a@10.0.0.2")))
 			.withMessageContaining("a@10.0.0.2");
 	}
 
 	@Test
-	void whenThePortIsOutOfRangeShouldFail() {
+	void advertisedPortShouldBeRejectedWhenOutOfRange() {
 		assertThatExceptionOfType(GossipConfigurationException.class)
 			.isThrownBy(() -> AdvertisedAddress.of(null, 70000, null))
 			.withMessageContaining("advertised-port");
 	}
 
 	@Test
-	void whenAnIpv6AddressHasBracketsShouldRemoveThem() {
+	void bracketsAroundAnIpv6AddressShouldBeRemoved() {
 		assertThat(AdvertisedAddress.of("[fd00::7]", null, null).address()).isEqualTo(IpLiteral.parse("fd00::7"));
 	}
 

@@ -14,8 +14,8 @@ import io.macula.gossip.testing.ParserCost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that any received metadata is either rejected, or is within the limits and can be
- * sent again.
+ * Fuzz tests for {@link Metadata}. Received metadata may be rejected. If it is accepted,
+ * it must be within the size limits and valid for sending.
  */
 class MetadataFuzzTests {
 

@@ -31,7 +31,7 @@ class MetadataTests {
 	}
 
 	@Test
-	void applicationNameShouldUseAReservedKeyThatDoesNotCountTowardsTheEntryLimit() {
+	void applicationNameShouldNotCountTowardsTheLimitOnMetadataEntries() {
 		Map<String, String> largest = new HashMap<>();
 		for (int i = 0; i < Metadata.MAX_ENTRIES; i++) {
 			largest.put("key" + i, "value");
@@ -56,7 +56,7 @@ class MetadataTests {
 	}
 
 	@Test
-	void whenMetadataNamesANodeOtherThanTheSenderShouldRefuseIt() {
+	void metadataShouldBeRefusedWhenItNamesANodeOtherThanTheSender() {
 		assertThat(Metadata.read(NODE, Metadata.message(NodeName.of("b@h"), PublishedMetadata.NONE))).isNull();
 	}
 
