@@ -41,7 +41,7 @@ class ConnectTimesTests {
 	}
 
 	@Test
-	void whenLinkIsInboundShouldNotCountAnAttempt() {
+	void inboundLinkShouldNotCountAsALinkAttempt() {
 		this.times.linked(NODE);
 		this.times.failed(NODE);
 		assertThat(this.times.statistics()).satisfies((statistics) -> {

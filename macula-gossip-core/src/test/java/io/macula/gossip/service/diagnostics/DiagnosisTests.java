@@ -52,7 +52,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void whenOwnAnnouncementsStopLoopingBackShouldSuggestThatTheProcessWasPaused() {
+	void whenOwnAnnouncementsStopLoopingBackShouldNameAProcessPauseAsALikelyCause() {
 		this.diagnosis.ownReceived(ETH0, seconds(1));
 		this.diagnosis.ticked(seconds(9));
 		assertThat(this.diagnosis.problems(seconds(9))).satisfiesExactly(
@@ -78,7 +78,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void whenSendingFailsShouldNotAlsoReportMissingLoopback() {
+	void whenSendingFailsShouldNotAlsoReportThatAnnouncementsDoNotLoopBack() {
 		this.diagnosis.sent(ETH0, "no");
 		this.diagnosis.sent(ETH1, "no");
 		this.diagnosis.ticked(seconds(9));
@@ -86,9 +86,9 @@ class DiagnosisTests {
 	}
 
 	/**
-	 * Node names are registered per host, and any remote host can forge an announcement
-	 * with this node's name. Only a conflicting announcement from this host therefore
-	 * shows that the name is taken.
+	 * A node name must be unique only on its own host, and a remote host can forge an
+	 * announcement with the local node's name. The name therefore counts as taken only if
+	 * the conflicting announcement comes from the local host.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "127.0.0.1, true", "10.0.0.9, false" })

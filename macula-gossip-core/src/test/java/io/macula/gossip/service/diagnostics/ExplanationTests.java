@@ -43,7 +43,7 @@ class ExplanationTests {
 	private List<String> problems = List.of();
 
 	@Test
-	void whenNodeIsUndiscoveredAlthoughMulticastLoopbackWorksShouldListLikelyCauses() {
+	void explanationForAnUndiscoveredNodeShouldListLikelyCauses() {
 		assertThat(explain(NEAR)).singleElement()
 			.asString()
 			.contains("'lo' with 127.0.0.1", "own announcements loop back", "1) it is not running",
@@ -63,7 +63,7 @@ class ExplanationTests {
 	}
 
 	@Test
-	void whenDatagramsAreRefusedShouldGiveTheSourceAndTheReason() {
+	void explanationShouldNameTheSenderOfRefusedDatagramsAndTheReasonForRefusal() {
 		this.refusals = List.of(refusal(AnnouncementResult.FORGED, "127.0.0.2"),
 				refusal(AnnouncementResult.FOREIGN, "127.0.0.3"), refusal(AnnouncementResult.CONFLICT, "127.0.0.2"));
 		assertThat(explain(NEAR)).singleElement()
@@ -82,7 +82,7 @@ class ExplanationTests {
 	}
 
 	@Test
-	void whenMissingNodeIsAConfiguredPeerShouldGiveUnicastInsteadOfMulticastAdvice() {
+	void explanationShouldGiveUnicastAdviceWhenTheMissingNodeIsAtAPeerAddress() {
 		this.peers = List.of(
 				new GossipPeer("c", List.of(new InetSocketAddress(IpLiteral.parse("10.77.0.9"), 45892)), null),
 				new GossipPeer("db.example", List.of(), "the name is not known"));

@@ -14,7 +14,7 @@ class RegistrationTests {
 	private final Registration registration = new Registration(Duration.ofMillis(1500), true, false);
 
 	@Test
-	void whenEpmdIsLostAndQuicklyReplacedShouldReportNothing() {
+	void briefEpmdOutageShouldNotBeReported() {
 		this.registration.unregistered("the connection to EPMD ended", false, 0);
 		assertThat(this.registration.takeUnreportedProblem(millis(9))).isNull();
 		assertThat(this.registration.problem(millis(9))).isNull();
@@ -48,7 +48,7 @@ class RegistrationTests {
 			.as("the node name counts as taken shortly after EPMD refuses it")
 			.isTrue();
 		assertThat(this.registration.isNameTaken(millis(2800)))
-			.as("the node name stops counting as taken if no other node announces it in time")
+			.as("the node name stops counting as taken if no conflicting announcement arrives in time")
 			.isFalse();
 		this.registration.duplicateNameReceived(millis(3000));
 		this.registration.unregistered("EPMD does not answer", false, millis(3500));
@@ -62,7 +62,7 @@ class RegistrationTests {
 	}
 
 	@Test
-	void whenOptionalEpmdIsLostAndQuicklyReplacedShouldReportNothing() {
+	void briefEpmdOutageShouldNotBeReportedWhenEpmdIsOptional() {
 		Registration optional = new Registration(Duration.ofMillis(1500), true, true);
 		optional.unregistered("the connection to EPMD ended", false, 0);
 		assertThat(optional.takeUnreportedLimitation(millis(1999))).isNull();
