@@ -58,7 +58,7 @@ class EventDispatcherTests {
 	}
 
 	@Test
-	void whenListenerThrowsShouldLogAndContinue() {
+	void whenListenerThrowsShouldLogTheErrorAndKeepDeliveringEvents() {
 		EventDispatcher dispatcher = dispatcher(10, List.of((event) -> {
 			throw new IllegalStateException("listener");
 		}, (event) -> {
@@ -73,7 +73,7 @@ class EventDispatcherTests {
 	}
 
 	@Test
-	void whenListenerBlocksShouldDeliverUpAndDownEventsBeforeDiscoveries() {
+	void queuedUpEventsShouldBeDeliveredBeforeQueuedDiscoveryEvents() {
 		CountDownLatch released = new CountDownLatch(1);
 		CountDownLatch blocked = new CountDownLatch(1);
 		EventDispatcher dispatcher = dispatcher(100, List.of((event) -> {

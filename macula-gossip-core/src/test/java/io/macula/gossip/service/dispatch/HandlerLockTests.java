@@ -20,7 +20,7 @@ class HandlerLockTests {
 	private final AtomicInteger stuck = new AtomicInteger();
 
 	@Test
-	void stuckLockHolderShouldDelayOnlyTheFirstCaller() {
+	void stuckLockHolderShouldDelayOnlyTheFirstThreadThatRequestsTheLock() {
 		HandlerLock lock = new HandlerLock(SECOND / 10);
 		ReentrantLock held = lock.acquire(this.stuck::incrementAndGet);
 		for (int i = 0; i < 10; i++) {
@@ -31,7 +31,7 @@ class HandlerLockTests {
 	}
 
 	@Test
-	void whenLockHolderMakesProgressShouldKeepWaitingForTheLockBeyondTheTimeout() throws Exception {
+	void waitingThreadShouldNotTimeOutWhileTheLockHolderMakesProgress() throws Exception {
 		HandlerLock lock = new HandlerLock(SECOND);
 		ReentrantLock held = lock.acquire(this.stuck::incrementAndGet);
 		CompletableFuture<ReentrantLock> next = CompletableFuture

@@ -84,7 +84,7 @@ class MessengerTests {
 	}
 
 	@Test
-	void whenFutureIsCancelledShouldCancelTheCall() {
+	void cancellingTheReturnedFutureShouldCancelTheCall() {
 		call().cancel(false);
 		assertThat(this.answer).isCancelled();
 	}
@@ -110,7 +110,7 @@ class MessengerTests {
 	}
 
 	@Test
-	void whenHandlersFutureFailsShouldReportAHandlerFailure() {
+	void failedFutureFromAHandlerShouldCountAsAHandlerFailure() {
 		this.messenger.register("thing", (message) -> CompletableFuture.failedFuture(new IOException("for the test")));
 		MessageHandler handler = registered(this.links);
 		Message call = new Message(NodeName.of("b@127.0.0.1"), Message.Kind.CALL, Term.of(1), false);
