@@ -60,7 +60,7 @@ class ChallengeResponderTests {
 		}
 		assertThat(receive(recorded, "10.0.0.2")).isEqualTo(AnnouncementResult.LIMITED);
 		assertThat(receive(newChallenge(), "10.0.0.2"))
-			.as("a new challenge is answered although its sender has replayed too many old ones")
+			.as("a new challenge is answered even while replays from the same address are rate-limited")
 			.isEqualTo(AnnouncementResult.PROOF);
 	}
 
@@ -91,7 +91,7 @@ class ChallengeResponderTests {
 	}
 
 	@Test
-	void whenResponseIsReceivedShouldMarkTheNodeAlive() {
+	void responseToAChallengeShouldMarkItsSenderAsAlive() {
 		Decoded.Challenge decoded = (Decoded.Challenge) this.format.newDecoder()
 			.decode(newChallenge(), newChallenge().length);
 		assertThat(receive(this.format.response(decoded, 4711, 1, false), "10.0.0.2"))
@@ -100,9 +100,9 @@ class ChallengeResponderTests {
 	}
 
 	/**
-	 * A node in an open cluster (a cluster without a key) can receive challenges that are
-	 * signed with a key. They come from nodes that have a cookie but no secret, because
-	 * those nodes accept unsigned announcements.
+	 * A node in an open cluster has no key, but it can still receive signed challenges. A
+	 * remote node that has a cookie but no secret accepts unsigned announcements, and
+	 * sends a signed challenge in reply.
 	 */
 	@Test
 	void whenClusterIsOpenShouldIgnoreChallengesSignedWithAKey() {
@@ -136,7 +136,7 @@ class ChallengeResponderTests {
 	}
 
 	@Test
-	void newChallengeToThisNodeShouldCountAsForgedIfItsKeyIsUnknown() {
+	void challengeShouldCountAsForgedWhenItIsSignedWithAnUnknownKey() {
 		ChallengeFormat rotating = new ChallengeFormat(
 				List.of(ChallengeFormat.key("", "cookie"), ChallengeFormat.key("", "next")));
 		byte[] nonce = ChallengeFormat.newNonce();

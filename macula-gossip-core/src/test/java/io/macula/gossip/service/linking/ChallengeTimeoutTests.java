@@ -40,7 +40,7 @@ class ChallengeTimeoutTests extends ChallengesFixture {
 	}
 
 	@Test
-	void whenResponseArrivesWithinTheGracePeriodShouldAcceptItOnce() throws Exception {
+	void lateResponseShouldBeAcceptedOnlyOnceDuringTheGracePeriod() throws Exception {
 		PendingChallenges challenges = challengesWithTestClock();
 		Decoded.Response response = challengeUntilTimeout(challenges);
 		this.now.addAndGet(ALL_ATTEMPTS.plus(PendingChallenges.GRACE_PERIOD).toNanos() - 1);

@@ -133,7 +133,8 @@ abstract class ChallengesFixture {
 	}
 
 	/**
-	 * Send an announcement from the challenged node and return its source address.
+	 * Send an announcement from the responder's channel, and return the address from
+	 * which the announcement arrived.
 	 */
 	InetSocketAddress announce() throws Exception {
 		this.responder.interfaces().get(0).send(ANNOUNCEMENT);

@@ -97,7 +97,7 @@ class DialRuleTests {
 	}
 
 	@Test
-	void whenResponseComesFromTheHostInTheNodeNameShouldDialTheNodeOnce() throws Exception {
+	void nodeShouldBeDialledOnlyOnceWhenItRespondsTwiceToAChallenge() throws Exception {
 		Decoded.Response response = challengeAndCreateResponse();
 		this.challenges.responseReceived(response, ANNOUNCING.getAddress());
 		this.challenges.responseReceived(response, ANNOUNCING.getAddress());
@@ -125,7 +125,7 @@ class DialRuleTests {
 	}
 
 	@Test
-	void whenOnlyTheWrongHostRespondsShouldRefuseToDialAndReportThatHost() throws Exception {
+	void whenOnlyTheWrongHostRespondsShouldReportThatHostInsteadOfDialling() throws Exception {
 		this.challenges.responseReceived(challengeAndCreateResponse(), InetAddress.getByName("10.0.1.1"));
 		assertThat(this.refused.poll(20, TimeUnit.SECONDS))
 			.startsWith("WRONG_HOST: its announcement came from 10.0.1.1, but its host is 10.0.0.2.");
@@ -133,12 +133,12 @@ class DialRuleTests {
 	}
 
 	/**
-	 * A name with non-ASCII characters can make a challenge large. The source address of
-	 * an announcement can be spoofed, so an attacker could direct such large challenges
-	 * at another host.
+	 * A node name with non-ASCII characters makes the challenge large. An attacker could
+	 * announce such a name with a victim's address as the source. The victim would then
+	 * receive the large challenges.
 	 */
 	@Test
-	void whenNodeNameHasCharactersThatLinksDoNotAllowShouldSendNoChallenge() {
+	void nodeWithANonAsciiNameShouldNotBeChallenged() {
 		NodeName name = NodeName.of("\u4e01@10.0.0.2");
 		connect(name, ANNOUNCING);
 		verify(this.links).connect(name, null);
@@ -164,7 +164,7 @@ class DialRuleTests {
 
 	@Test
 	void whenOneHostHasTooManyPendingChallengesShouldStillDialOtherHosts() throws Exception {
-		// Disable retries so that no challenge times out and releases its permit
+		// Disable retries, so that no challenge times out and all challenges stay pending
 		willDoNothing().given(this.channel).wakeUp();
 		InetSocketAddress many = new InetSocketAddress("10.0.0.9", 40_000);
 		for (int i = 0; i < PendingChallenges.MAX_PER_HOST; i++) {
@@ -179,8 +179,9 @@ class DialRuleTests {
 	}
 
 	/**
-	 * Any host can announce a known name. A node is therefore dialled with priority only
-	 * if it announces from the address of its previous link.
+	 * An attacker can announce the name of a node that was linked before. A redial
+	 * therefore gets priority only if the announcement comes from the address of that
+	 * node's previous link.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "10.0.0.2, true", "10.0.0.3, false" })
