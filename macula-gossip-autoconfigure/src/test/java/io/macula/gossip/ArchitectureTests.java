@@ -29,7 +29,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Checks the dependencies between the packages of the core and the auto-configuration.
+ * Tests the dependencies between packages. The rules cover the core module and the
+ * auto-configuration module.
  */
 @Tag("once")
 class ArchitectureTests {
@@ -68,7 +69,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void announcementsAndMembershipShouldBeIndependent() {
+	void announcementAndMembershipPackagesShouldNotDependOnEachOther() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.resideInAPackage(ROOT + ".announcement..")
@@ -105,7 +106,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void multicastAndDistributionShouldBeIndependent() {
+	void multicastAndDistributionPackagesShouldNotDependOnEachOther() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.resideInAPackage(ROOT + ".multicast..")
@@ -232,7 +233,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void linkLayerShouldNotBeUsedByTheProcessOrLinkPackage() {
+	void processAndLinkPackagesShouldNotDependOnTheLinkLayerClass() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.resideInAnyPackage(ROOT + ".distribution.process", ROOT + ".distribution.link")
@@ -255,7 +256,7 @@ class ArchitectureTests {
 				.filter(Files::isDirectory)
 				.toList();
 			assertThat(directories)
-				.as("a package is in exactly one module, because the module path forbids split packages")
+				.as("modules that contain the package (the module path allows only one)")
 				.hasSize(1);
 			Path directory = directories.get(0);
 			try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.java")) {

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the table of call errors in {@code docs/messages.md} lists every
- * {@link CallException.Reason} and where it occurs: on the caller, in transit or on the
- * called node.
+ * Tests the table of call errors in {@code docs/messages.md}. The table must list every
+ * {@link CallException.Reason}. It must also say whether each error occurs on the caller,
+ * in transit or on the called node.
  */
 class DocumentedCallErrorsTests {
 

@@ -38,8 +38,8 @@ class DocumentedMessagesTests {
 	private static final Pattern EXPLANATION = Pattern.compile("\"explanation\": \\[\\n\\s*\"(.*)\"");
 
 	/**
-	 * The results that do not mean that a received announcement was refused. The
-	 * documented table of refusal reasons omits them.
+	 * The outcomes of receiving an announcement that are not refusals. The documented
+	 * table of refusal reasons omits these outcomes.
 	 */
 	private static final Set<AnnouncementResult> NOT_REFUSED = EnumSet.of(AnnouncementResult.ACCEPTED,
 			AnnouncementResult.PROOF, AnnouncementResult.OWN);
@@ -106,8 +106,8 @@ class DocumentedMessagesTests {
 	}
 
 	/**
-	 * Return the first column of the table that starts with the given header, without the
-	 * header itself.
+	 * Find the table that starts with the given header row, and return the first cell of
+	 * each data row.
 	 */
 	private List<String> rows(String heading) {
 		int start = this.document.indexOf("\n" + heading);

@@ -63,7 +63,7 @@ class FirstReleaseApiTests {
 	}
 
 	@Test
-	void deprecatedProtocolEnumShouldSelectFormatAndMulticastGroup() {
+	void deprecatedProtocolEnumShouldStillSelectTheProtocolAndItsDefaultAddress() {
 		GossipStatus status = this.builder.protocol(io.macula.gossip.service.Protocol.LIBCLUSTER).build().getStatus();
 		assertThat(status.protocol()).isEqualTo(Protocol.LIBCLUSTER);
 		assertThat(status.group().getHostString())

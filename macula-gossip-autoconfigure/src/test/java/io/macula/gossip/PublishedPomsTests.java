@@ -26,8 +26,8 @@ import org.w3c.dom.NodeList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the POMs of the published modules. {@code .ci/release-dry-run} checks the
- * artifacts that are built from them.
+ * Tests the POMs of the published modules. The built artifacts are checked separately, by
+ * {@code .ci/release-dry-run}.
  */
 class PublishedPomsTests {
 
