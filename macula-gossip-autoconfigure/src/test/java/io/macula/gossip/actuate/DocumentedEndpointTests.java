@@ -82,7 +82,7 @@ class DocumentedEndpointTests {
 	}
 
 	@Test
-	void whenAJsonExampleHasAnUnknownFieldShouldDetectIt() {
+	void unknownFieldInAJsonExampleShouldBeDetected() {
 		check(Map.of("clusters", Map.of("default", Map.of("members", List.of(Map.of("name", "a@b", "host", "b"))))),
 				GossipDescriptor.class);
 		assertThat(this.unknown).containsExactly("MemberDescriptor.host");
@@ -131,8 +131,8 @@ class DocumentedEndpointTests {
 	}
 
 	/**
-	 * Return the field names of a record. A list of records is expanded to the fields of
-	 * its items.
+	 * Return the field names of a record class. For a field that holds a list of records,
+	 * return one name per nested field, such as {@code peers[].addresses}.
 	 */
 	private static List<String> fields(Class<?> record) {
 		List<String> fields = new ArrayList<>();

@@ -62,7 +62,7 @@ class GossipEndpointTests {
 	}
 
 	@Test
-	void whenClusterIsUnknownShouldReturnNothing() {
+	void endpointShouldReturnNullForAnUnknownCluster() {
 		assertThat(this.endpoint.cluster("other")).isNull();
 	}
 
@@ -88,7 +88,7 @@ class GossipEndpointTests {
 	}
 
 	@Test
-	void whenTwoClustersHaveTheSameNameShouldFail() {
+	void constructorShouldThrowWhenTwoClustersHaveTheSameName() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new GossipEndpoint(List.of(this.service, this.service)))
 			.withMessageContainingAll("'default'", "GossipClusterBuilder", "cluster(name)");
 	}

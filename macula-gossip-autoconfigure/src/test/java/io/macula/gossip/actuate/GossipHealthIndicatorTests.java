@@ -33,7 +33,7 @@ class GossipHealthIndicatorTests {
 	}
 
 	@Test
-	void whenServiceHasAProblemShouldBeDownAndReportIt() {
+	void healthShouldBeDownWithDetailsWhenTheServiceHasAProblem() {
 		Health health = health(TestGossipClusterService.create("default", true, List.of("it rains")), 0);
 		assertThat(health.getStatus()).isEqualTo(Status.DOWN);
 		assertThat(health.getDetails()).containsEntry("problems", List.of("it rains"));
@@ -48,7 +48,7 @@ class GossipHealthIndicatorTests {
 	}
 
 	@Test
-	void whenNeverStartedShouldBeUnknownAndKeepApplicationHealthUp() {
+	void healthShouldBeUnknownWhenTheServiceWasNeverStarted() {
 		GossipClusterService service = service(false);
 		given(service.getStatus())
 			.willReturn(GossipStatus.builder(GROUP).lifecycle(GossipStatus.Lifecycle.NOT_STARTED).build());
@@ -61,12 +61,12 @@ class GossipHealthIndicatorTests {
 	}
 
 	@Test
-	void whenServiceIsUnstubbedMockShouldBeUnknown() {
+	void healthShouldBeUnknownWhenTheServiceIsAnUnstubbedMock() {
 		assertThat(health(mock(GossipClusterService.class), 0).getStatus()).isEqualTo(Status.UNKNOWN);
 	}
 
 	@Test
-	void whenBelowMinimumNodesShouldBeDown() {
+	void healthShouldBeDownWhenTheClusterHasTooFewNodes() {
 		GossipClusterService service = service(true, NodeState.CONNECTED, NodeState.DISCOVERED);
 		assertThat(health(service, 1).getStatus()).isEqualTo(Status.UP);
 		Health health = health(service, 2);
@@ -78,7 +78,7 @@ class GossipHealthIndicatorTests {
 	}
 
 	@Test
-	void whenMinimumNodesIsNegativeShouldFail() {
+	void negativeMinimumNumberOfNodesShouldBeRejected() {
 		assertThatExceptionOfType(GossipConfigurationException.class).isThrownBy(() -> health(service(true), -1))
 			.withMessageContainingAll("health.minimum-nodes: -1", "0 or more");
 	}

@@ -67,7 +67,7 @@ class MessageObservationsTests {
 	}
 
 	@Test
-	void whenCallFailsShouldTagOutcomeWithTheReason() {
+	void outcomeTagShouldShowWhyACallFailed() {
 		CallException failure = new CallException(Reason.TIMED_OUT, "for the test");
 		this.observations.call("default", NODE, "prices", () -> CompletableFuture.failedFuture(failure));
 		assertThat(last()).endsWith("outcome=timed_out}");
@@ -109,7 +109,7 @@ class MessageObservationsTests {
 	}
 
 	@Test
-	void whenHandlerFailsShouldTagOutcomeWithTheReason() {
+	void outcomeTagShouldShowWhyAHandlerFailed() {
 		GossipMessage message = GossipMessage.of(NODE, 1);
 		assertThatExceptionOfType(UnreadableMessageException.class)
 			.isThrownBy(() -> this.observations.handle("default", "prices", message, () -> message.body(String.class)));
