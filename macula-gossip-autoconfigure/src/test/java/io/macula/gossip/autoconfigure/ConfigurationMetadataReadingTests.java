@@ -19,8 +19,9 @@ import org.springframework.core.type.classreading.SimpleMetadataReaderFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that configuration annotations use no enum from an optional dependency. On Java
- * 24 and later, Spring Boot 4.0.0 loads those enums before it evaluates the conditions.
+ * Tests that no annotation on a configuration class uses an enum from an optional
+ * dependency. On Java 24 and later, Spring Boot 4.0.0 loads such an enum before it checks
+ * whether the dependency is present.
  */
 class ConfigurationMetadataReadingTests {
 

@@ -61,9 +61,9 @@ class ConfigurationMetadataTests {
 	}
 
 	/**
-	 * The configuration processor cannot read Javadoc from the core jar, so the
-	 * additional metadata file contains a copy of that Javadoc. This test keeps the copy
-	 * in sync.
+	 * Spring Boot's configuration processor cannot read the Javadoc of the settings
+	 * classes, because they are in another jar. The additional metadata file therefore
+	 * repeats that Javadoc. This test checks that the two texts match.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "LinkSettings,distribution", "FailureDetectionSettings,failure-detection" })
@@ -111,7 +111,7 @@ class ConfigurationMetadataTests {
 	}
 
 	@Test
-	void whenPropertyHasNoDefaultItsDescriptionShouldSayWhatHappensIfNotSet() {
+	void propertyWithoutADefaultShouldDocumentWhatHappensWhenItIsUnset() {
 		assertThat(gossipProperties()).filteredOn((property) -> property.get("defaultValue") == null)
 			.filteredOn((property) -> !isCollection(property) && property.get("deprecation") == null)
 			.isNotEmpty()

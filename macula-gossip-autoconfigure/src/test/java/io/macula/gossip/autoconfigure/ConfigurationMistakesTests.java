@@ -57,7 +57,7 @@ class ConfigurationMistakesTests {
 	@ValueSource(strings = { "secret=${UNSET}", "accepted-secrets=hush,${UNSET}", "accepted-secrets[0]=${UNSET}",
 			"distribution.cookie=${UNSET}", "node-name=a@${UNSET}", "metadata.zone=${UNSET}", "interfaces=${UNSET}",
 			"port=${UNSET}", "interval=${OTHER:${UNSET}}" })
-	void whenVariableIsUnsetShouldFailAndNameIt(String line) {
+	void startUpShouldFailWhenAPlaceholderRefersToAnUnsetVariable(String line) {
 		properties(line).run((context) -> {
 			assertThat(context).getFailure()
 				.rootCause()
@@ -73,13 +73,13 @@ class ConfigurationMistakesTests {
 	@ValueSource(strings = { "secret={cipher}AQBhush", "secret=ENC(hush)", "secret=${sm://hush}", "secret=${sm@hush}",
 			"secret=@hush.key@", "secret=#{hush}", "distribution.cookie={cipher}hush",
 			"distribution.accepted-cookies[0]={{hush}}", "distribution.accepted-cookies=old,ENC(hush)" })
-	void whenSecretOrCookieIsStillEncryptedShouldWarnWithoutRevealingIt(String line) {
+	void secretOrCookieThatIsStillEncryptedShouldCauseAWarningThatOmitsTheValue(String line) {
 		properties(line)
 			.run((context) -> assertThat(this.output).contains("was not decrypted or resolved").doesNotContain("hush"));
 	}
 
 	@Test
-	void whenSecretContainsAnUnresolvedPlaceholderShouldFailWithoutRevealingSecret() {
+	void startUpErrorAboutAnUnresolvedPlaceholderShouldNotRevealTheSecret() {
 		SpringApplication application = new SpringApplication(GossipAutoConfiguration.class);
 		application.setWebApplicationType(WebApplicationType.NONE);
 		assertThatException().isThrownBy(
@@ -90,7 +90,7 @@ class ConfigurationMistakesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "secret=${KEY}", "accepted-secrets=${KEY}", "distribution.accepted-cookies[0]=${KEY}" })
-	void whenSecretFromEnvironmentContainsAPlaceholderShouldFailWithoutRevealingSecret(String line) {
+	void startUpShouldFailWhenTheSecretInAnEnvironmentVariableContainsAPlaceholder(String line) {
 		environment(properties(line), Map.of("KEY", "ab${hush}cd")).run((context) -> {
 			assertThat(context).getFailure().hasRootCauseInstanceOf(GossipConfigurationException.class);
 			for (Throwable cause = context.getStartupFailure(); cause != null; cause = cause.getCause()) {
@@ -175,7 +175,7 @@ class ConfigurationMistakesTests {
 	}
 
 	@Test
-	void whenSecretEndsWithWhitespaceShouldNotTrimIt() {
+	void trailingWhitespaceInASecretShouldBeKept() {
 		properties("secret=hush ", "accepted-secrets[0]=old ").run((context) -> {
 			assertThat(context.getBean(GossipProperties.class).getSecret()).isEqualTo("hush ");
 			assertThat(context.getBean(GossipProperties.class).getAcceptedSecrets()).containsExactly("old ");
@@ -293,7 +293,7 @@ class ConfigurationMistakesTests {
 
 	@ParameterizedTest
 	@CsvSource({ "ttl=0,45892", "port=45000,45000" })
-	void whenKubernetesInjectsServiceVariablesWithTheGossipPrefixShouldIgnoreThem(String line, int port) {
+	void kubernetesServiceVariablesWithTheGossipPrefixShouldBeIgnored(String line, int port) {
 		ApplicationContextRunner pod = environment(properties(line),
 				Map.of("MACULA_GOSSIP_PORT", "udp://10.96.74.138:45892", "MACULA_GOSSIP_PORT_45892_UDP",
 						"udp://10.96.74.138:45892", "MACULA_GOSSIP_PORT_45892_UDP_ADDR", "10.96.74.138",
@@ -306,7 +306,7 @@ class ConfigurationMistakesTests {
 	}
 
 	@Test
-	void whenPortInAPropertiesFileIsAUrlShouldFail() {
+	void startUpShouldFailWhenAPropertiesFileSetsThePortToAUrl() {
 		properties("port=udp://10.96.74.138:45892").run((context) -> assertThat(context).hasFailed());
 	}
 

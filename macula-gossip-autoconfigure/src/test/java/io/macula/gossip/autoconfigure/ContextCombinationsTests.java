@@ -188,7 +188,8 @@ class ContextCombinationsTests {
 		}
 
 		/**
-		 * Return the auto-configurations in the hidden packages, separated by commas.
+		 * Return the comma-separated names of the auto-configuration classes whose
+		 * packages are hidden from the class loader.
 		 */
 		String missingAutoConfigurations() {
 			List<String> missing = List.of(missing());

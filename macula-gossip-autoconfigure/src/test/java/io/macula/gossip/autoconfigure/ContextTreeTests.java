@@ -52,8 +52,9 @@ class ContextTreeTests {
 						assertThat(each.getBean(Listeners.class).fromEventListener)
 							.containsExactly(NodeName.of("second@127.0.0.1"));
 					}
-					// Do not check the parent's GossipListener bean. The child context
-					// has a bean with the same name, which hides it.
+					// Do not check the parent context's GossipListener bean, because a
+					// bean with the same name in the child context hides the parent's
+					// bean
 					for (ApplicationContext each : List.of(context, child, grandchild)) {
 						assertThat(each.getBean(Listeners.class).fromGossipListener)
 							.containsExactly(NodeName.of("second@127.0.0.1"));
@@ -64,7 +65,7 @@ class ContextTreeTests {
 	}
 
 	@Test
-	void whenOnlyTheParentContextHasAListenerShouldDeliverEventsToIt() {
+	void listenerShouldReceiveEventsWhenItExistsOnlyInTheParentContext() {
 		try (AnnotationConfigApplicationContext parent = context(null)) {
 			this.contextRunner.withParent(parent)
 				.run((context) -> whileSecondNodeIsUp(() -> Awaitility.await()

@@ -53,7 +53,7 @@ class DevtoolsRestartTests {
 	private Path directory;
 
 	@Test
-	void whenDevtoolsRestartsTheApplicationShouldRejoinOnceWithoutLeakingThreads() throws Exception {
+	void applicationShouldRejoinOnceWithoutLeakingThreadsAfterADevtoolsRestart() throws Exception {
 		ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
 		scheduler.initialize();
 		GossipClusterService other = other(scheduler);
@@ -130,7 +130,7 @@ class DevtoolsRestartTests {
 
 		/**
 		 * Start the application, and print its class loader and long-lived threads.
-		 * Restart it when a line arrives on standard input.
+		 * Restart the application when a line arrives on standard input.
 		 * @param arguments the command-line arguments
 		 * @throws Exception if devtools is not on the class path
 		 */
@@ -146,7 +146,8 @@ class DevtoolsRestartTests {
 		}
 
 		/**
-		 * Return the names of the long-lived threads of a running, linked node.
+		 * Return the names of the threads that a node keeps alive while it is linked to
+		 * another node.
 		 */
 		private static List<String> threads() {
 			return Thread.getAllStackTraces()

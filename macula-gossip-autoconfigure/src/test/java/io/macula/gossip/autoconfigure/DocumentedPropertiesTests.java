@@ -55,8 +55,9 @@ class DocumentedPropertiesTests {
 	private static final Pattern FENCED = Pattern.compile("(?m)^```.*?^```$", Pattern.DOTALL);
 
 	/**
-	 * Matches a property name in backticks, with or without a value. The prefix is
-	 * optional for the listed groups.
+	 * Matches a property name in backticks, with or without a value. Names that start
+	 * with {@code distribution}, {@code failure-detection} or {@code health} may omit the
+	 * {@code macula.gossip.} prefix.
 	 */
 	private static final Pattern NAME = Pattern
 		.compile("`((?:macula\\.gossip|distribution|failure-detection|health)\\.[a-z.*-]+)(?:=[^`]*)?`");
@@ -138,8 +139,9 @@ class DocumentedPropertiesTests {
 	}
 
 	/**
-	 * Return the documented meter and observation names, without the prefix. Other tests
-	 * compare those names with the code.
+	 * Return the documented meter and observation names, without the
+	 * {@code macula.gossip.} prefix. Other tests check that those names exist in the
+	 * code.
 	 */
 	private static List<String> meters() throws IOException {
 		String list = Files.readString(PROJECT.resolve("docs/operations.md"))
@@ -150,8 +152,9 @@ class DocumentedPropertiesTests {
 	}
 
 	/**
-	 * Return one attribute of each property that matches a JsonPath filter. The keys are
-	 * the property names without the prefix.
+	 * Select properties from the configuration metadata with a JsonPath filter. Return a
+	 * map from each property name, without {@code macula.gossip.}, to the value of the
+	 * given attribute.
 	 */
 	private static Map<String, Object> properties(String filter, String attribute) throws IOException {
 		try (InputStream metadata = Objects.requireNonNull(DocumentedPropertiesTests.class.getClassLoader()

@@ -56,7 +56,7 @@ class GossipActuatorAutoConfigurationTests {
 	}
 
 	@Test
-	void whenThereAreTwoClustersHealthAndEndpointShouldShowBoth() {
+	void healthIndicatorAndEndpointShouldShowBothClustersWhenThereAreTwo() {
 		this.contextRunner.withUserConfiguration(SecondClusterConfiguration.class)
 			.withPropertyValues("management.endpoints.web.exposure.include=gossip")
 			.run((context) -> {

@@ -122,7 +122,7 @@ class GossipAutoConfigurationTests {
 	}
 
 	@Test
-	void whenWebServerPortDoesNotFitInMetadataShouldStillStart() {
+	void applicationShouldStartWhenTheMetadataHasNoRoomForTheWebServerPort() {
 		String[] metadata = IntStream.range(0, 64)
 			.mapToObj((i) -> "macula.gossip.metadata.key" + i + "=value")
 			.toArray(String[]::new);
@@ -200,7 +200,7 @@ class GossipAutoConfigurationTests {
 
 	@Test
 	@Requires(VirtualThreads.class)
-	void whenVirtualThreadsAreEnabledShouldRunTheGossipLoopOnThem() {
+	void gossipLoopShouldUseVirtualThreadsWhenTheyAreEnabled() {
 		this.contextRunner.withPropertyValues("spring.threads.virtual.enabled=true").run((context) -> {
 			assertThat(context.getBean(LoopScheduler.class).taskScheduler())
 				.isInstanceOf(SimpleAsyncTaskScheduler.class);

@@ -123,7 +123,7 @@ class GossipConfigurationFailureAnalyzerTests {
 	}
 
 	@Test
-	void whenMetadataValueIsTooLongShouldReportIt(CapturedOutput output) {
+	void failureReportShouldIdentifyAMetadataValueThatIsTooLong(CapturedOutput output) {
 		run("--macula.gossip.metadata.note=" + "x".repeat(1025));
 		assertThat(output).contains("Configuration property 'macula.gossip.metadata'")
 			.contains("'note'", "1024 characters");

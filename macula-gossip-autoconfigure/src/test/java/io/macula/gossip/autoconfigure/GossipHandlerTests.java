@@ -96,7 +96,7 @@ class GossipHandlerTests {
 	}
 
 	@Test
-	void whenClassIsGenericShouldResolveParameterTypeFromBean() {
+	void parameterTypeOfAGenericHandlerShouldBeResolvedFromTheBeanClass() {
 		this.contextRunner.withBean(Texts.class).run((context) -> {
 			assertThat(this.handlers).containsOnlyKeys("typed");
 			GossipMessage message = new GossipMessage(SENDER, true, (type) -> type.getTypeName());
@@ -105,7 +105,7 @@ class GossipHandlerTests {
 	}
 
 	@Test
-	void whenHandlerSpecifiesAClusterShouldRegisterItWithThatCluster() {
+	void handlerShouldBeRegisteredWithTheClusterThatItNames() {
 		this.contextRunner
 			.withBean("audit", GossipClusterService.class, () -> HandlerRecorder.service("audit", this.auditHandlers),
 					(definition) -> ((AbstractBeanDefinition) definition).setDefaultCandidate(false))
@@ -117,7 +117,7 @@ class GossipHandlerTests {
 	}
 
 	@Test
-	void whenServiceIsUnstubbedMockShouldStartTheContext() {
+	void contextShouldStartWhenTheServiceIsAnUnstubbedMock() {
 		new ApplicationContextRunner().withBean(GossipClusterService.class, () -> mock(GossipClusterService.class))
 			.withUserConfiguration(HandlerRecorder.class)
 			.withBean(Prices.class)

@@ -80,7 +80,7 @@ class GossipMessagingAutoConfigurationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "\1\2\3", "AQID" })
-	void whenTextIsSentForABinaryFieldShouldRejectTheMessage(String text) {
+	void messageShouldBeRejectedWhenABinaryFieldContainsText(String text) {
 		MessageCodec codec = new MessageCodec(new JacksonMessageConverter(JsonMapper.shared()));
 		for (Class<?> type : List.of(Bytes.class, BoxedBytes.class, BufferedBytes.class)) {
 			assertUnreadable(codec, MapTerm.of(AtomTerm.of("data"), BinaryTerm.ofUtf8(text)), type);
@@ -156,7 +156,7 @@ class GossipMessagingAutoConfigurationTests {
 	}
 
 	@Test
-	void whenThereIsNoObservationRegistryShouldObserveNothing() {
+	void messageObservationsShouldBeDisabledWithoutAnObservationRegistry() {
 		this.contextRunner.run((context) -> assertThat(context).hasSingleBean(GossipClusterService.class)
 			.doesNotHaveBean(MessageObservations.class));
 		this.contextRunner.withClassLoader(new FilteredClassLoader(ObservationRegistry.class))

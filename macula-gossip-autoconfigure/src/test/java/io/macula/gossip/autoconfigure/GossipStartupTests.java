@@ -55,7 +55,7 @@ class GossipStartupTests {
 	}
 
 	@Test
-	void whenTwoClustersHaveIdenticalSettingsShouldFailAtStartUpDespiteLazyInitialization() {
+	void startUpShouldFailWhenTwoLazyClusterBeansHaveIdenticalSettings() {
 		this.contextRunner.withUserConfiguration(SameClusterConfiguration.class)
 			.withInitializer(
 					(context) -> context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))

@@ -18,8 +18,8 @@ import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
 
 /**
- * Test configuration that registers {@code @GossipHandler} methods. It also creates
- * service mocks that record the registered handlers.
+ * Test configuration that registers {@code @GossipHandler} methods with a mock cluster
+ * service. The mock records each handler that is registered.
  */
 @Configuration(proxyBeanMethods = false)
 class HandlerRecorder {

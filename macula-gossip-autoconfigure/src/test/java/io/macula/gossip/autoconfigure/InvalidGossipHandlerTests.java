@@ -34,7 +34,7 @@ class InvalidGossipHandlerTests {
 
 	@ParameterizedTest
 	@MethodSource("wrongHandlers")
-	void whenMethodIsInvalidShouldFailAtStartUp(Class<?> bean, String problem, String remedy) {
+	void startUpShouldFailWhenAHandlerMethodIsInvalid(Class<?> bean, String problem, String remedy) {
 		this.contextRunner.withBean("wrong", bean).run((context) -> {
 			assertThat(context).hasFailed();
 			FailureAnalysis analysis = new InvalidGossipHandlerFailureAnalyzer().analyze(context.getStartupFailure());

@@ -68,7 +68,7 @@ class Jackson2MessageConverterTests {
 	}
 
 	@Test
-	void whenMessageHasAnUnknownFieldShouldIgnoreIt() {
+	void unknownFieldInAMessageShouldBeIgnored() {
 		assertThat(this.codec.read(this.codec.write(Map.of("unitPrice", 5, "currency", "EUR"), true), Price.class))
 			.isEqualTo(new Price(5));
 	}

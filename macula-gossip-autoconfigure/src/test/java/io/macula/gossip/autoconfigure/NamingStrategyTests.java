@@ -58,7 +58,7 @@ class NamingStrategyTests {
 
 	@ParameterizedTest
 	@MethodSource("converters")
-	void whenNoJsonFieldMatchesTheTargetTypeShouldFail(GossipMessageConverter converter) {
+	void converterShouldThrowWhenNoJsonFieldMatchesTheTargetType(GossipMessageConverter converter) {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> converter.readLeniently(json("{'other':{'unitPrice':1},'more':2}"), Line.class))
 			.withMessageContaining(Line.class.getName());

@@ -89,7 +89,7 @@ class OptionalDependencyTests {
 		 * @param port the UDP port
 		 * @return a comma-separated list of the starter's Actuator beans, preceded by
 		 * {@code running} if the service was running
-		 * @throws IOException never
+		 * @throws IOException declared, but not thrown in practice
 		 */
 		public static String start(int port) throws IOException {
 			SpringApplication application = new SpringApplication(Application.class);

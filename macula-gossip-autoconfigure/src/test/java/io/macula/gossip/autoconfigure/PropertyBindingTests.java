@@ -59,11 +59,11 @@ class PropertyBindingTests {
 
 	PropertyBindingTests() {
 		bind("enabled", "true", (context) -> context.getBean(GossipClusterService.class).isRunning(), true);
-		// Reading the properties back requires a running service, so auto-startup=false
-		// is tested in GossipStartupTests
+		// This test needs a running service to read the properties back.
+		// GossipStartupTests covers auto-startup=false.
 		bind("auto-startup", "true", (context) -> service(context).isAutoStartup(), true);
-		// standalone=true would override most of the other properties, so it is tested in
-		// StandaloneTests
+		// StandaloneTests covers standalone=true, which would override most of the other
+		// properties here
 		bind("standalone", "false", (context) -> service(context).isStandalone(), false);
 		bind("addr", "230.1.1.252", setting("group"), new InetSocketAddress(address("230.1.1.252"), PORT));
 		bind("port", PORT, setting("group"), new InetSocketAddress(address("230.1.1.252"), PORT));
@@ -196,7 +196,8 @@ class PropertyBindingTests {
 	}
 
 	/**
-	 * Return a function that reads a setting of the running distribution node.
+	 * Return a function that reads an Erlang distribution setting from the running
+	 * application context.
 	 */
 	private static Function<ApplicationContext, Object> link(String... path) {
 		return (context) -> readPath(ReflectionTestUtils.getField(node(context), "settings"), path);
@@ -248,10 +249,10 @@ class PropertyBindingTests {
 	}
 
 	/**
-	 * A property to set, and the check of its effect.
+	 * A property to set, and the value that the running application should then use.
 	 *
 	 * @param pair the property as {@code name=value}
-	 * @param read reads the effective value from the running context
+	 * @param read a function that reads the effective value from the running context
 	 * @param expected the value that {@code read} should return
 	 */
 	private record Bound(String pair, Function<ApplicationContext, Object> read, Object expected) {

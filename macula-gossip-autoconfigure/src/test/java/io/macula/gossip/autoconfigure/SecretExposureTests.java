@@ -49,8 +49,8 @@ import org.springframework.util.ClassUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that no secret or cookie appears in the log at any level, in an endpoint, an
- * exception, a thread name or the result of {@code toString()}.
+ * Tests that secrets and cookies are never revealed. The tests search log messages of all
+ * levels, endpoint responses, exceptions, thread names and {@code toString()} results.
  */
 class SecretExposureTests {
 
@@ -133,7 +133,7 @@ class SecretExposureTests {
 	}
 
 	@Test
-	void errorShouldNamePropertyButNotSecret() {
+	void startUpErrorShouldNotRevealACookieThatIsTooLong() {
 		String tooLong = SECRET.repeat(20);
 		this.contextRunner.withPropertyValues("macula.gossip.distribution.cookie=" + tooLong).run((context) -> {
 			assertThat(context.getStartupFailure()).rootCause().hasMessageContaining("1 to 255 characters");
@@ -157,7 +157,7 @@ class SecretExposureTests {
 			release-cookie x
 			sun.java.command app.jar,--macula.gossip.secret=x
 			SPRING_APPLICATION_JSON {"macula":{"gossip":{"secret":"x"}}}""")
-	void whenValueContainsSecretShouldSanitizeIt(String name, String value) {
+	void propertyValueThatContainsASecretShouldBeMasked(String name, String value) {
 		assertThat(shown(name, value)).isEqualTo(SanitizableData.SANITIZED_VALUE);
 	}
 
@@ -214,8 +214,9 @@ class SecretExposureTests {
 	}
 
 	/**
-	 * Return the {@code toString()} of every library object that is reachable from the
-	 * given one. A debugger or a log line would show these strings.
+	 * Follow the fields of the given object recursively, and return the
+	 * {@code toString()} result of each object that belongs to this library. A debugger
+	 * or a log line would show these strings.
 	 */
 	private static List<String> reachableStrings(Object start) {
 		List<String> texts = new ArrayList<>();

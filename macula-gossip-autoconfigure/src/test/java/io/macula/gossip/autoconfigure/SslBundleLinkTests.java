@@ -80,7 +80,7 @@ class SslBundleLinkTests {
 	}
 
 	@Test
-	void whenBundleIsUpdatedShouldUseItForNewLinksAndKeepExistingLinks() throws Exception {
+	void updatedSslBundleShouldApplyOnlyToNewLinks() throws Exception {
 		ApplicationContextRunner before = secure(TestCertificates.create(this.directory));
 		ApplicationContextRunner after = secure(TestCertificates.create(this.renewed));
 		NodeName b = NodeName.of("b@127.0.0.1");

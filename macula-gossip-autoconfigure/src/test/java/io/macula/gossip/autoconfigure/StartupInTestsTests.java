@@ -26,8 +26,9 @@ import org.springframework.test.context.TestContextManager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests how the starter behaves in an application's own tests. The nested classes
- * represent those tests, and Spring's test framework loads their contexts.
+ * Tests how the starter behaves while an application's own tests are running. Each nested
+ * test class stands for a test that an application developer would write. Spring's test
+ * framework loads the context of each such class.
  */
 @Tag("once")
 class StartupInTestsTests {
@@ -117,8 +118,9 @@ class StartupInTestsTests {
 	}
 
 	/**
-	 * A test class that does not enable auto-startup itself. Only the application's
-	 * properties file sets {@code auto-startup=true}, which must not start the service.
+	 * A test class that does not enable auto-startup in its test properties. The service
+	 * must not start, although the application's properties file sets
+	 * {@code auto-startup=true}.
 	 */
 	@SpringBootTest(classes = Application.class, webEnvironment = WebEnvironment.NONE,
 			properties = "spring.config.location=classpath:quiet-tests/")

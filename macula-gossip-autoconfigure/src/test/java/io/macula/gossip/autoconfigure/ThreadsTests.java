@@ -60,8 +60,8 @@ class ThreadsTests {
 	}
 
 	/**
-	 * Run two nodes, and return the names of their platform threads without the counter
-	 * or node name at the end.
+	 * Run two nodes, and return the names of their platform threads. Remove any trailing
+	 * number or node name from each thread name.
 	 */
 	private Set<String> threadsOf(ApplicationContextRunner runner) {
 		Set<Thread> before = Thread.getAllStackTraces().keySet();
@@ -100,7 +100,7 @@ class ThreadsTests {
 	}
 
 	/**
-	 * Records the thread that delivers the event.
+	 * Records the thread on which an event listener is called.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	static class Listeners {
