@@ -70,7 +70,7 @@ class ElixirConversionTests {
 
 	@ParameterizedTest
 	@MethodSource("converters")
-	void whenAValueContainsItselfShouldRefuseIt(GossipMessageConverter converter) {
+	void valueWithACircularReferenceShouldBeRejected(GossipMessageConverter converter) {
 		assertThatIllegalArgumentException().isThrownBy(() -> write(converter, new Cycle()));
 	}
 
@@ -87,11 +87,11 @@ class ElixirConversionTests {
 
 	@ParameterizedTest
 	@MethodSource("converters")
-	void whenTermDoesNotMatchTheDeclaredFieldsShouldFailToReadIt(GossipMessageConverter converter) {
+	void readerShouldThrowWhenATermDoesNotMatchTheDeclaredFields(GossipMessageConverter converter) {
 		for (Map<String, ?> fields : List.<Map<String, ?>>of(Map.of("text", new byte[] { -1 }),
 				Map.of("text", List.of("a")), Map.of("status", 0), Map.of("other", 1),
 				Map.of("text", ListTerm.withTail(List.of(Term.of(1)), Term.of(2))))) {
-			assertThatRuntimeException().as("reading the mismatched fields %s fails", fields)
+			assertThatRuntimeException().as("reading %s fails, because it does not match the Java type", fields)
 				.isThrownBy(() -> new ElixirReader(converter).read(Term.of(fields), Declared.class));
 		}
 	}

@@ -60,7 +60,7 @@ class ErlangNodesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "shop@127.0.0.1", "shop@localhost" })
-	void whenAnErlangNodeIsConfiguredShouldLinkWithItAndItsConnectedNodes(String name) throws Exception {
+	void jvmShouldLinkWithEveryNodeInTheClusterOfAConfiguredErlangNode(String name) throws Exception {
 		ApplicationContext jvm = start("macula.gossip.erlang-nodes=" + name);
 		this.cluster.startElixir();
 		awaitLinks(jvm, ElixirCluster.ELIXIR);
@@ -102,7 +102,7 @@ class ErlangNodesTests {
 	}
 
 	@Test
-	void whenElixirNodesAreNotLinkedShouldWarn(CapturedOutput output) throws Exception {
+	void jvmShouldWarnWhenItIsNotLinkedToEveryElixirNode(CapturedOutput output) throws Exception {
 		ApplicationContext jvm = start();
 		assertThat(PhoenixPubSubTests.warnings(jvm)).singleElement().asString().contains("no Elixir node is linked");
 		this.cluster.startElixir();

@@ -84,7 +84,7 @@ class ErlangRpcTests {
 	}
 
 	@Test
-	void whenCallYieldsNoUsableResultShouldFailWithMatchingReason() {
+	void failedCallShouldReportTheSpecificReason() {
 		assertFails(rpc.call(NODE, "MyApp.Pricing", "fail", List.of(), Term.class, TIMEOUT), Reason.UNDEFINED_FUNCTION,
 				"MyApp.Pricing.fail/0");
 		assertFails(rpc.call(NODE, "Nothing", "f", List.of("x"), Term.class, TIMEOUT), Reason.UNDEFINED_FUNCTION,
@@ -117,7 +117,7 @@ class ErlangRpcTests {
 	}
 
 	@Test
-	void whenTheResultHasManyRowsShouldReadThem() {
+	void callShouldReturnEveryRowOfALargeResult() {
 		Map<String, Object> row = new HashMap<>(Map.of("id", 1));
 		IntStream.range(0, 15).forEach((field) -> row.put("field_" + field, field));
 		assertThat(rpc.call(NODE, "List", "duplicate", List.of(row, 10_000), Order[].class, TIMEOUT).join())
@@ -129,7 +129,7 @@ class ErlangRpcTests {
 	}
 
 	@Test
-	void castShouldArriveAsAGenServerCast() throws InterruptedException {
+	void messengerShouldSendCastsInTheGenServerFormat() throws InterruptedException {
 		cluster.eval("Process.register(self(), :shell)");
 		assertThat(jvm.getBean(GossipClusterService.class).getMessenger().cast(NODE, "shell", "hello")).isTrue();
 		assertThat(cluster.eval("Shell.next()")).isEqualTo("{:\"$gen_cast\", \"hello\"}");

@@ -8,8 +8,9 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 
 /**
- * An application with Phoenix listeners, in a process that a test can freeze. Its
- * argument is a comma-separated list of properties.
+ * An application with Phoenix listeners. It runs in a child process, so that a test can
+ * suspend the whole JVM. The command-line argument is a comma-separated list of
+ * properties.
  */
 public final class ListenerProgram {
 

@@ -95,7 +95,7 @@ class PhoenixPubSubTests {
 	}
 
 	@Test
-	void whenElixirOrTheJvmRestartsShouldRejoinThePubSubGroup() throws Exception {
+	void jvmShouldRejoinThePubSubGroupAfterEitherNodeRestarts() throws Exception {
 		ConfigurableApplicationContext jvm = join(1);
 		this.cluster.eval("GenServer.stop(Phoenix.PubSub); PubSubs.start_scope()");
 		this.cluster.await("Shell.members()", JOINED);

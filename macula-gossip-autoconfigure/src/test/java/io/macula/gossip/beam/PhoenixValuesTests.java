@@ -95,7 +95,7 @@ class PhoenixValuesTests {
 	}
 
 	@Test
-	void whenAClassHasGettersShouldSendItLikeARecord() throws InterruptedException {
+	void objectWithGettersShouldBeSentLikeARecord() throws InterruptedException {
 		pubSub.broadcast("out", new Account());
 		assertThat(cluster.eval("Shell.next() == %{owner_name: nil,"
 				+ " balance: %{__struct__: Decimal, sign: 1, coef: 1234567890123456789, exp: -2}}"))
@@ -103,7 +103,7 @@ class PhoenixValuesTests {
 	}
 
 	@Test
-	void whenAStructComesFromEctoShouldReadTheDeclaredFields() throws InterruptedException {
+	void onlyFieldsThatTheJavaTypeDeclaresShouldBeReadFromAnEctoStruct() throws InterruptedException {
 		assertThat(
 				receive("order",
 						"%%{id: 8, status: :partly_paid, customer: %s, lines: %s, token: <<255, 254>>, owner: self()}"
@@ -136,7 +136,7 @@ class PhoenixValuesTests {
 	}
 
 	@Test
-	void whenListenerSpecifiesAnEventShouldReceiveOnlyMessagesWithThatEvent(CapturedOutput output)
+	void listenerShouldReceiveOnlyTheEventThatItNames(CapturedOutput output)
 			throws InterruptedException {
 		broadcast("events", "{Orders, :deleted, %{id: 1}}");
 		assertThat(receive("events", "{Orders, :created, %{id: 2}}")).isEqualTo(new Order(2, null, null, null));
