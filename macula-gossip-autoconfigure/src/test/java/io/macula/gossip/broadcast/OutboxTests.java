@@ -47,7 +47,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenListingTheNodesThrowsAnErrorShouldStillSend() throws Exception {
+	void outboxShouldStillSendWhenGetTrustedNodesThrowsAnError() throws Exception {
 		given(this.channel.cluster.getTrustedNodes()).willThrow(new Error("blocking call"));
 		CompletableFuture<Receipt> receipt = this.channel.publish(1);
 		this.channel.settle();
@@ -139,7 +139,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenReceiverStartsRefusingItemsShouldStillConfirmItemsAcceptedEarlier() throws Exception {
+	void acceptedItemsShouldBeConfirmedEvenIfTheReceiverRefusesLaterItems() throws Exception {
 		List<CompletableFuture<Receipt>> receipts = List.of(this.channel.publish(LARGE), this.channel.publish(LARGE),
 				this.channel.publish(LARGE));
 		this.channel.deliverOne();
@@ -167,7 +167,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenMessagesAreLostAtRandomShouldKeepTheOrderAndReportEveryLoss() throws Exception {
+	void outboxShouldKeepItemsInOrderAndReportEveryLossOnALossyNetwork() throws Exception {
 		Random random = new Random(Seed.of(getClass()));
 		for (int nodes : new int[] { 2, 2, 2, 100, 200, 300 }) {
 			SimulatedChannel lossy = new SimulatedChannel(nodes);

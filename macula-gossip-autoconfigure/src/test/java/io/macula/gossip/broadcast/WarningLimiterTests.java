@@ -25,7 +25,7 @@ class WarningLimiterTests {
 	}
 
 	@Test
-	void whenWarningsComeInABurstShouldLimitThemAndReportSuppressedCountLater() {
+	void limiterShouldReportHowManyWarningsItSuppressedDuringABurst() {
 		assertThat(IntStream.range(0, 300).mapToObj((pod) -> this.limiter.line("pod-" + pod, "gone", 0)))
 			.filteredOn(Objects::nonNull)
 			.hasSize(32);
