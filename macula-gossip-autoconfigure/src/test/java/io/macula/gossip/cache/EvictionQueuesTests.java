@@ -39,7 +39,7 @@ class EvictionQueuesTests {
 	}
 
 	@Test
-	void whenManyEvictionsAreQueuedShouldShareOneCacheScan() throws InterruptedException {
+	void queuedEvictionsShouldShareOneScanOfTheCache() throws InterruptedException {
 		AtomicInteger scans = new AtomicInteger();
 		CompletableFuture<Void> queued = new CompletableFuture<>();
 		ConcurrentMapCache cache = new ConcurrentMapCache("prices", new ConcurrentHashMap<>() {
@@ -71,8 +71,8 @@ class EvictionQueuesTests {
 			.supplyAsync(() -> this.loading.get(cache, key(1), value::join));
 		await().until(() -> !this.loading.of(new StoreKey(cache)).isEmpty());
 		this.queues.add(cache, all ? EvictionQueues.ALL : KeyPattern.encode(key(1)));
-		// The eviction must wait for the load. Allow 200 ms, so that a faulty eviction
-		// that does not wait would finish before the value is stored.
+		// The eviction must wait until the cache has loaded the value. Pause for 200 ms,
+		// which gives a faulty implementation time to evict too early.
 		this.queues.awaitIdle(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200));
 		value.complete("old");
 		assertThat(load.join()).isEqualTo("old");
@@ -82,7 +82,7 @@ class EvictionQueuesTests {
 	}
 
 	@Test
-	void whenKeyClassHasDifferentFieldsOnTheSenderShouldEvictAllKeysOfThatClass() throws InterruptedException {
+	void receiverShouldEvictAllKeysOfAClassWhoseFieldsDifferOnTheSender() throws InterruptedException {
 		record Sku(String name, int size) {
 		}
 		Cache cache = new ConcurrentMapCache("prices");
@@ -95,7 +95,7 @@ class EvictionQueuesTests {
 	}
 
 	@Test
-	void whenKeyTypeIsARecordOnlyOnTheSenderShouldEvictAllKeysOfThatType() throws InterruptedException {
+	void receiverShouldEvictAllKeysOfATypeThatIsARecordOnlyOnTheSender() throws InterruptedException {
 		class Sku {
 
 		}

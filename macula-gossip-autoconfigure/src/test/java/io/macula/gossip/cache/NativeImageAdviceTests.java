@@ -32,8 +32,8 @@ class NativeImageAdviceTests {
 	public static final class Program {
 
 		public static void main(String[] arguments) throws InterruptedException {
-			// Overriding equals() simulates a record that lacks a reflection hint,
-			// because the library cannot distinguish the two cases in a native image
+			// This record overrides equals(). In a native image, the library treats such
+			// a record like a record that lacks a reflection hint.
 			record Sku(int number) {
 
 				@Override
