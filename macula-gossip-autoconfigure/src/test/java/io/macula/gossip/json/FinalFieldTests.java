@@ -24,7 +24,7 @@ class FinalFieldTests {
 	}
 
 	@Test
-	void whenTheJvmForbidsChangingTheFinalFieldShouldFail() throws NoSuchFieldException {
+	void setShouldThrowIfTheJvmForbidsWritingTheField() throws NoSuchFieldException {
 		FinalField field = field();
 		assertThatIllegalStateException().isThrownBy(() -> field.set(new Order(null), new UUID(1, 2)));
 	}
