@@ -22,7 +22,7 @@ class CronRunsTests {
 	private final CronRuns follower = startedAt(2_000);
 
 	@Test
-	void whenFollowerSkipsARunThatTheLeaderExecutedShouldNotReportItAsMissed() {
+	void newLeaderShouldNotReportACronRunAsMissedIfThePreviousLeaderExecutedIt() {
 		this.leader.running("job", 9_999);
 		this.follower.skipped("job", (schedule) -> false, 13_000);
 		this.follower.merge(this.leader.report());
@@ -30,7 +30,7 @@ class CronRunsTests {
 	}
 
 	@Test
-	void newLeaderShouldReportCronRunsMissedByThePreviousLeaderOnlyOnce() {
+	void newLeaderShouldReportEachMissedCronRunOnlyOnce() {
 		this.leader.running("job", 10_001);
 		this.follower.merge(this.leader.report());
 		this.follower.skipped("job", (schedule) -> false, 30_001);
@@ -49,13 +49,13 @@ class CronRunsTests {
 	}
 
 	@Test
-	void whenTheLeaderDoesNotShareItsScheduleShouldReportNoMissedRuns() {
+	void newLeaderShouldReportNoMissedRunsIfThePreviousLeaderDidNotShareItsSchedule() {
 		this.follower.skipped("job", (schedule) -> true, 30_001);
 		assertThat(this.follower.takeOver("job", 31_000)).isEmpty();
 	}
 
 	@Test
-	void whenThePreviousLeadersClockWasAheadShouldNotSkipLaterRuns() {
+	void newLeaderShouldNotSkipFutureRunsIfThePreviousLeadersClockWasAhead() {
 		this.leader.running("job", 3_600_000);
 		this.follower.merge(this.leader.report());
 		this.follower.takeOver("job", 11_000);

@@ -24,14 +24,14 @@ class ElectionCostTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 10, 30 })
-	void whenAFollowerJoinsShouldMakeAtMostSevenRemoteCallsPerNode(int size) {
+	void electionShouldMakeAtMostSevenRemoteCallsPerNodeWhenAFollowerJoins(int size) {
 		SimulatedApplication application = start(size);
 		assertThat(calls(application, () -> application.start(List.of(), 1))).isBetween(size, 7 * size);
 	}
 
 	@ParameterizedTest
 	@ValueSource(ints = { 10, 30 })
-	void whenAFollowerLeavesShouldMakeAtMostThreeRemoteCallsPerNode(int size) {
+	void electionShouldMakeAtMostThreeRemoteCallsPerNodeWhenAFollowerLeaves(int size) {
 		SimulatedApplication application = start(size);
 		assertThat(calls(application, application.running.get(size / 2).node::stop)).isBetween(size / 2, 3 * size);
 		assertThat(application.running).hasSize(size - 1);
@@ -47,7 +47,7 @@ class ElectionCostTests {
 	}
 
 	@Test
-	void whenTheLeaderCrashesShouldMakeFewerThanTwoRemoteCallsPerLink() {
+	void electionShouldMakeFewerThanTwoRemoteCallsPerLinkWhenTheLeaderCrashes() {
 		SimulatedApplication application = start(30);
 		assertThat(calls(application, () -> application.kill(application.running.get(0)))).isLessThan(29 * 28);
 		assertThat(application.cluster.leaders()).hasSize(1);
@@ -55,7 +55,7 @@ class ElectionCostTests {
 	}
 
 	@Test
-	void whenClusterIsStableShouldMakeNoRemoteCalls() {
+	void electionShouldMakeNoRemoteCallsWhenTheClusterIsStable() {
 		assertThat(calls(start(10), () -> {
 		})).isZero();
 	}

@@ -74,7 +74,7 @@ class ElectionLoopTests {
 	}
 
 	@Test
-	void nodeShouldChangeItsVoteOnlyAfterThePreviousCandidateAcknowledgesTheChange() {
+	void nodeShouldVoteForANewCandidateOnlyAfterNotifyingThePreviousCandidate() {
 		start(2, A, B);
 		this.responses.put(A, claim(1, false, A));
 		this.responses.put(B, claim(2, false, A));
@@ -164,7 +164,7 @@ class ElectionLoopTests {
 
 	@ParameterizedTest
 	@CsvSource({ "false,false,0", "true,false,1", "true,true,1" })
-	void whenALeaderOnlyCallIsSkippedShouldWarnOnlyIfTheLeaderWasDown(boolean down, boolean leadsMeanwhile,
+	void skippedJobShouldCauseAWarningOnlyIfTheLeaderWasDown(boolean down, boolean leadsMeanwhile,
 			int warnings) {
 		start(1, A);
 		this.responses.put(A, claim(1, true, A));
@@ -200,7 +200,7 @@ class ElectionLoopTests {
 	}
 
 	/**
-	 * Replace all links with new ones.
+	 * Replace the local node's links with a new link to each of the given nodes.
 	 */
 	private void link(NodeName... others) {
 		List<GossipNode> nodes = Stream.concat(Stream.of(SELF), Stream.of(others))

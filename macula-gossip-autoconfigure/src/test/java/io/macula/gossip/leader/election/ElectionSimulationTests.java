@@ -55,7 +55,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenNothingFailsShouldNeverHaveTwoLeaders() {
+	void clusterShouldNeverHaveTwoLeadersWhenNothingFails() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = new SimulatedElection(random, 1);
 			int size = SimulatedElection.size(random);
@@ -77,7 +77,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenPartitionsWithSeparateLeadersMergeShouldLogAWarningNamingBothLeaders() {
+	void warningShouldNameBothLeadersWhenTwoPartitionsMerge() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = joined(random, SimulatedElection.size(random) - random.nextInt(2), 1);
 			cluster.releaseSteps = 20;
@@ -132,7 +132,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenTheLeaderResumesAfterALongPauseShouldNotActAsLeader() {
+	void formerLeaderShouldNotActAsLeaderAfterALongPause() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = new SimulatedElection(random, 1);
 			IntStream.range(0, 3).forEach((i) -> cluster.join(0));
@@ -179,9 +179,10 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenRandomLinksAreCutShouldHaveOneLeaderIfAnyNodeReachesAMajority() {
-		// Always include random seed 3729. It produces a rare case: the leader has just
-		// enough votes, and its voters would prefer a different candidate.
+	void clusterShouldHaveOneLeaderIfAnyNodeIsStillLinkedToAMajority() {
+		// Always include random seed 3729, which produces a rare case. The leader has
+		// just enough votes, and the nodes that vote for the leader would prefer a
+		// different candidate.
 		forSeeds(List.of(3729), (random) -> {
 			int size = SimulatedElection.size(random);
 			SimulatedElection cluster = joined(random, size, size / 2 + 1);
@@ -195,7 +196,7 @@ class ElectionSimulationTests {
 				cluster.run(SETTLE, NOTHING);
 				List<SimulatedElection.Node> leaders = cluster.leaders();
 				assertThat(leaders)
-					.as("there is one leader if any node reaches a majority, and none otherwise; nodes: %s",
+					.as("there is one leader if any node is linked to a majority, and none otherwise; nodes: %s",
 							cluster.nodes())
 					.hasSize(cluster.nodes().stream().anyMatch((node) -> cluster.reach(node) > size / 2) ? 1 : 0);
 				cluster.run(Duration.ofSeconds(2), () -> assertThat(cluster.working()).isEqualTo(leaders));
@@ -204,7 +205,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenOnlyTheLinkBetweenLeaderAndSuccessorIsCutShouldKeepTheLeader() {
+	void leaderShouldKeepLeadershipWhenItLosesOnlyTheLinkToItsSuccessor() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = joined(random, SimulatedElection.size(random), 1 + random.nextInt(2));
 			SimulatedElection.Node leader = cluster.nodes().get(0);
@@ -241,7 +242,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenLeaderChangesDuringAJobShouldRunItAgainOnlyAfterItEnds() {
+	void newLeaderShouldNotStartAJobThatAFormerLeaderIsStillRunning() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = joined(random, SimulatedElection.size(random), 1 + random.nextInt(2));
 			Set<SimulatedElection.Node> runners = new HashSet<>();
@@ -367,7 +368,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void whenTheLeaderStopsShouldGrantLeadershipToItsSuccessorOnce() {
+	void leadershipShouldChangeExactlyOnceWhenTheLeaderStops() {
 		forSeeds((random) -> {
 			int size = SimulatedElection.size(random);
 			SimulatedElection cluster = joined(random, size, size / 2 + 1);

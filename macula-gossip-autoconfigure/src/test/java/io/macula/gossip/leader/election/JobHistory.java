@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Records what the simulated instances ran and logged, and checks it against the rules in
- * {@code docs/leader.md}.
+ * Records the job executions and log messages of the simulated instances. Checks that
+ * this history follows the rules in {@code docs/leader.md}.
  */
 final class JobHistory {
 
@@ -31,8 +31,8 @@ final class JobHistory {
 	private final Map<SimulatedJob, List<long[]>> forgotten = new HashMap<>();
 
 	void started(SimulatedInstance instance) {
-		// If no active instance declares this job, its history is lost. Runs that were
-		// due before this start need not be reported as missed.
+		// Only active instances that declare a job remember when the job last ran. If
+		// there are none, the new instance need not report earlier missed runs.
 		for (SimulatedJob job : instance.jobs.keySet()) {
 			if (this.instances.stream().noneMatch((other) -> other.node.active && other.jobs.containsKey(job))) {
 				forgotten(job, instance.startedAt);
@@ -122,11 +122,11 @@ final class JobHistory {
 		Map<Long, Boolean> reported = reported(job);
 		for (long time = job.dueAt(from) + job.period(); time <= until; time += job.period()) {
 			long due = time;
-			// Spring does not trigger a job again while it is delayed or running, so a
-			// trigger time in that period does not count as missed
+			// Spring does not trigger a job while its previous run is waiting or
+			// executing. A run that falls due during that time does not count as missed.
 			boolean covered = runs.stream().anyMatch((run) -> run.due <= due && due <= run.end);
-			// The new leader assumes that an unreachable former leader is still running
-			// the job until it detects that node as down. Allow 7 s for that detection.
+			// A former leader may become unreachable while running the job. The new
+			// leader skips the job until it detects the failure, so allow 7 s.
 			covered |= !isFaultFree(due, due)
 					&& runs.stream().anyMatch((run) -> run.outlastedTerm && run.due <= due && due - 7_000 <= run.end);
 			long next = runs.stream()
@@ -144,8 +144,9 @@ final class JobHistory {
 	}
 
 	/**
-	 * Return the trigger times that the logs report as missed. The value is true for "was
-	 * missed" and false for "may have been missed".
+	 * Return a map whose keys are the trigger times that the logs report as missed. A
+	 * value is true if the log says "was missed", and false if the log says "may have
+	 * been missed".
 	 */
 	Map<Long, Boolean> reported(SimulatedJob job) {
 		Map<Long, Boolean> times = new HashMap<>();
@@ -162,9 +163,10 @@ final class JobHistory {
 	}
 
 	/**
-	 * Return whether a leader in the given period did not declare the job. In that case
-	 * the log reports the undeclared job instead of each missed run. Each leader's term
-	 * is extended by 2 s, the time that followers need to learn that it has ended.
+	 * Return whether any leader during the given period did not declare the job.
+	 * Followers then log that the leader lacks the job, and do not report each missed
+	 * run. A leader counts for 2 s after it steps down, because followers need that long
+	 * to notice.
 	 */
 	private boolean leaderLackedJob(SimulatedJob job, long from, long to) {
 		for (Term term : this.terms) {

@@ -15,8 +15,9 @@ import static org.mockito.ArgumentMatchers.any;
 final class JobScenario {
 
 	/**
-	 * Milliseconds to wait after a fault. This exceeds both the failure detection time
-	 * and the time for which a resumed node waits before it may lead.
+	 * The time to wait after a fault, in milliseconds. This is long enough to detect a
+	 * failed node. It is also long enough for a node to become eligible for leadership
+	 * again after a pause.
 	 */
 	private static final int RECOVERY = 9_000;
 
@@ -154,8 +155,8 @@ final class JobScenario {
 
 	private void renameFollower() {
 		SimulatedElection.Node node = any(active()).node;
-		// Renaming a node closes its links. To avoid causing a fault, rename only a
-		// follower that has told the other nodes that its last job has ended.
+		// Renaming a node closes its links, so unsent job reports would be lost. Rename
+		// only a follower that has already reported the end of its last job.
 		if (!node.isLeader() && node.candidate.hasReportedLastRun() && !this.cluster.leaders().isEmpty()) {
 			int granted = node.timesGranted;
 			node.rename(2 + this.random.nextInt(8));
@@ -166,8 +167,8 @@ final class JobScenario {
 	}
 
 	/**
-	 * Reset an instance's links if the cluster is stable. The reset is not recorded as a
-	 * fault, so the test fails if it causes a job to run twice or not at all.
+	 * Reset an instance's links if the cluster is stable. A link reset does not count as
+	 * a fault, so every job must still run exactly once when it is due.
 	 */
 	private void reset(SimulatedInstance instance) {
 		this.application.run(3_000);
@@ -181,8 +182,9 @@ final class JobScenario {
 	}
 
 	/**
-	 * Return whether a follower has learned who leads directly from the leader. Only such
-	 * a follower waits for the leader to reconnect after a link reset.
+	 * Return whether the leader has told the given follower directly that it is the
+	 * leader. After a link reset, a follower waits for the leader to reconnect only if
+	 * this is true.
 	 */
 	private static boolean follows(SimulatedElection.Node node, SimulatedElection.Node leader) {
 		return node.candidate.hasReportedLastRun() && node.candidate.election()
@@ -213,14 +215,15 @@ final class JobScenario {
 		if (kind != 0) {
 			this.application.history.separated(from, this.cluster.millis());
 		}
-		// Record the fault as starting 2 s earlier, because it may also have destroyed an
-		// in-flight message about an earlier job execution
+		// The fault may have dropped a message about a job that ran shortly before.
+		// Therefore record the fault as starting 2 s earlier.
 		this.application.history.fault(from - 2_000, this.cluster.millis());
 	}
 
 	/**
-	 * Split the cluster in two, and then heal it. A side with the minimum number of nodes
-	 * must elect one leader, and a smaller side must have none.
+	 * Split the cluster into two partitions, and then reconnect them. A partition that
+	 * has a quorum must elect one leader. A partition without a quorum must have no
+	 * leader.
 	 */
 	private void partition() {
 		this.cluster.nodes().forEach((node) -> node.side = this.random.nextInt(2));

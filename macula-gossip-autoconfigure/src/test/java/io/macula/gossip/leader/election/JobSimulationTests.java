@@ -60,7 +60,7 @@ class JobSimulationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "20000,23000,0", "60000,33000,1" })
-	void renamedJobShouldWaitForTheOldJobToFinishOrForATimeout(long duration, long begin, int warnings) {
+	void newLeaderShouldDelayARenamedJobWhileThePreviousLeaderStillRunsIt(long duration, long begin, int warnings) {
 		SimulatedJob export = new SimulatedJob("export", SimulatedJob.Kind.FIXED_DELAY, 100_000, duration);
 		SimulatedInstance old = start(export);
 		SimulatedInstance renamed = start(export.renamed());
@@ -72,7 +72,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void skippingADirectCallToAJobShouldNotCancelItsDelayedCronRun() {
+	void delayedCronRunShouldStillExecuteAfterADirectCallToTheJobIsSkipped() {
 		SimulatedInstance only = start(CRON);
 		this.application.run(30_000);
 		only.keepBusy(12_000);
@@ -105,7 +105,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void whenAFollowerGetsANewNameShouldStayAFollower() {
+	void renamedFollowerShouldNotBecomeLeader() {
 		SimulatedInstance leader = start(TASK);
 		SimulatedInstance follower = start(TASK);
 		follower.node.rename(4);
@@ -141,7 +141,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void whenOnlyAFollowerDeclaresAJobShouldLogInfoFirstAndWarnAfterTenMinutes() {
+	void followerShouldWarnAfterTenMinutesIfTheLeaderLacksOneOfItsJobs() {
 		SimulatedInstance old = start();
 		SimulatedElection.Node added = start(CRON).node;
 		this.application.run(19_000);
@@ -159,7 +159,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void whenADeploymentThatAddsAStartUpTaskIsRolledBackShouldNotWarn() {
+	void followerShouldNotWarnAboutANewStartUpTaskWhenItsDeploymentIsRolledBack() {
 		start();
 		SimulatedInstance added = start(TASK);
 		added.node.stop();

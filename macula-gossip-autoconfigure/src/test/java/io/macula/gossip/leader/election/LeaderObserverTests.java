@@ -35,14 +35,14 @@ class LeaderObserverTests {
 	}
 
 	@Test
-	void whileTheLeaderRespondsShouldPollNoOtherNode() {
+	void observerShouldPollOnlyTheLeaderWhileTheLeaderResponds() {
 		respond(1, true);
 		poll(NODES, 2000);
 		assertThat(this.pendingQueries).containsOnlyKeys(NODES.get(1));
 	}
 
 	@Test
-	void whenTheLeaderStepsDownShouldForgetItAndPollOtherNodesAtOnce() {
+	void observerShouldPollOtherNodesImmediatelyWhenTheLeaderStepsDown() {
 		respond(1, false);
 		assertThat(this.observer.leader()).isNull();
 		respond(2, true);
@@ -50,7 +50,7 @@ class LeaderObserverTests {
 	}
 
 	@Test
-	void whenTheLeaderIsDownShouldPollOtherNodesAtOnceAndAtTheNextInterval() {
+	void observerShouldPollOtherNodesImmediatelyWhenTheLeaderGoesDown() {
 		poll(List.of(NODES.get(2)), 1900);
 		respond(2, false);
 		poll(List.of(NODES.get(2)), 2000);
@@ -59,7 +59,7 @@ class LeaderObserverTests {
 	}
 
 	@Test
-	void whenTheLeaderDoesNotRespondShouldPollOtherNodes() {
+	void observerShouldPollOtherNodesWhenTheLeaderDoesNotRespond() {
 		poll(NODES, 2000);
 		respond(0, true);
 		assertThat(this.observer.leader()).isEqualTo(NODES.get(0));

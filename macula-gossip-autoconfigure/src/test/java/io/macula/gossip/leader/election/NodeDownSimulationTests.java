@@ -70,7 +70,7 @@ class NodeDownSimulationTests {
 	}
 
 	@Test
-	void whenNewLeaderJoinedAfterANodeCrashedShouldWarnAboutTheUnhandledNodeDownEvent() {
+	void followerShouldWarnWhenTheNewLeaderJoinedTooLateToSeeANodeCrash() {
 		List<SimulatedInstance> all = start(new Random(0), 1, 2);
 		all.get(1).node.toggleReadiness();
 		this.application.kill(all.get(0));
