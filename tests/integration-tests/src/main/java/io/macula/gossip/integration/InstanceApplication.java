@@ -132,8 +132,8 @@ public class InstanceApplication {
 
 	/**
 	 * Return whether this follower is linked with the leader and knows the leader's TCP
-	 * port. If the port is unknown, {@code awaitRefusal} returns a completed future,
-	 * which cannot be cancelled.
+	 * port. To find out, try to cancel the future from {@code awaitRefusal}. That future
+	 * is already complete if the port is unknown, so cancelling it fails.
 	 */
 	private static boolean knowsPortOfLeader(ApplicationContext context) {
 		GossipClusterService cluster = context.getBean(GossipClusterService.class);
