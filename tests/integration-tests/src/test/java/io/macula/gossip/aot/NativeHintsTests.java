@@ -95,7 +95,7 @@ class NativeHintsTests {
 	}
 
 	@Test
-	void serviceInstanceShouldHaveMethodHintsForGateway() {
+	void serviceInstanceShouldHaveMethodHintsForSpringCloudGateway() {
 		assertThat(read(GossipServiceInstance.class.getName(), "allPublicMethods")).containsExactly(true);
 	}
 
