@@ -46,8 +46,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for how each {@link GossipMessageConverter} treats an application's own classes:
- * side effects, final fields and warnings. The value contract tests cover the converted
- * values.
+ * side effects, final fields and warnings. Separate contract tests check the results of
+ * the conversion.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class ApplicationClassTests {
@@ -58,7 +58,7 @@ class ApplicationClassTests {
 
 	@ParameterizedTest
 	@MethodSource("converters")
-	void whenATimeFromElixirHasNoZoneShouldReadItAsUtc(GossipMessageConverter converter) {
+	void converterShouldAssumeUtcWhenATimestampHasNoZone(GossipMessageConverter converter) {
 		assertThat(((TreeConverter) converter).fromTree("2030-01-02T03:04:05", Instant.class))
 			.isEqualTo(Instant.parse("2030-01-02T03:04:05Z"));
 	}
@@ -85,7 +85,7 @@ class ApplicationClassTests {
 	}
 
 	@Test
-	void handlerResponseThatJacksonCannotInstantiateShouldCauseNoWarning(CapturedOutput output) {
+	void handlerShouldLogNoWarningWhenJacksonCannotInstantiateItsResponseType(CapturedOutput output) {
 		try (Cluster cluster = new Cluster()) {
 			ApplicationContext context = cluster.start("orders", ApplicationListenerTests.Plain.class);
 			GossipMessenger messenger = context.getBean(GossipClusterService.class).getMessenger();

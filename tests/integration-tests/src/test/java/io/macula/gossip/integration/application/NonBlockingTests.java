@@ -109,8 +109,9 @@ class NonBlockingTests {
 		}
 
 		/**
-		 * Start loading a cache entry between its two evictions. Spring evicts the entry
-		 * first, and the starter repeats the eviction later.
+		 * Evict a cache entry, and start loading it again before the eviction is
+		 * repeated. The entry is evicted twice: immediately by Spring, and later by the
+		 * starter.
 		 */
 		private static CompletableFuture<?> evictDuringLoad(Program program) {
 			String currency = String.valueOf(System.nanoTime());

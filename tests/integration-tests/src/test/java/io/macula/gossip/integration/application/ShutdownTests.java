@@ -85,7 +85,7 @@ class ShutdownTests {
 	}
 
 	@Test
-	void afterLeavingTheClusterPublishShouldFailAndEvictionShouldLogAWarning(CapturedOutput output) {
+	void publishingAndEvictingShouldReportAProblemAfterTheNodeHasLeftTheCluster(CapturedOutput output) {
 		ApplicationContext context = this.cluster.start("orders", Application.class, CACHES);
 		context.getBean(GossipClusterService.class).stop();
 		assertThat(context.getBean(ClusterEventPublisher.class).publish(new Note("late"))).failsWithin(Duration.ZERO)
@@ -118,7 +118,7 @@ class ShutdownTests {
 	}
 
 	@Test
-	void whenContextIsClosedShouldLeakNoThreads() {
+	void closingTheContextShouldLeakNoThreads() {
 		Set<Thread> before = Thread.getAllStackTraces().keySet();
 		String[] features = { CACHES, "macula.gossip.leader.enabled=true", "spring.cloud.bus.enabled=true",
 				"macula.gossip.peers=localhost" };

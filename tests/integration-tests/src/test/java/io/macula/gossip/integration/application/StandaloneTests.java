@@ -47,8 +47,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * Tests for standalone mode, in which an application is a cluster of one. The main test
- * uses production settings and every integration.
+ * Tests for standalone mode, in which an instance forms a cluster on its own and opens no
+ * gossip socket.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class StandaloneTests {
@@ -129,14 +129,14 @@ class StandaloneTests {
 	}
 
 	@Test
-	void whenLeaderCandidatePlaceholderIsUnresolvedShouldFailAtStartUp() {
+	void startUpShouldFailWhenTheCandidatePropertyHasAnUnresolvedPlaceholder() {
 		assertThatException().isThrownBy(() -> this.cluster.start("orders", Empty.class,
 				"macula.gossip.standalone=true", "macula.gossip.leader.candidate=${UNSET_ROLE}"))
 			.withStackTraceContaining("UNSET_ROLE");
 	}
 
 	@Test
-	void whenACustomServiceBeanIgnoresTheStandalonePropertyShouldWarnAndNotLead(CapturedOutput output) {
+	void instanceShouldNotLeadWhenACustomServiceIgnoresTheStandaloneProperty(CapturedOutput output) {
 		ApplicationContext context = this.cluster.startUnconnected("orders", OwnBuilder.class,
 				"macula.gossip.standalone=true");
 		assertThat(output).contains("the bean 'own' is not standalone");
