@@ -75,7 +75,7 @@ class CacheEvictionTests {
 	}
 
 	@Test
-	void cacheShouldKeepItsEntriesWhenAnotherApplicationEvictsOrAnInstanceStops() throws Exception {
+	void cacheShouldBeUnaffectedByOtherApplicationsAndByGracefulShutdowns() throws Exception {
 		start("macula.gossip.cache.names=prices");
 		ApplicationContext billing = this.cluster.start("billing", Prices.class, "macula.gossip.cache.names=prices");
 		prices(this.here).get("a");
@@ -90,7 +90,7 @@ class CacheEvictionTests {
 	}
 
 	@Test
-	void whenCacheEvictionIsConfiguredInHeartbeatModeShouldFailAtStartUp() {
+	void startUpShouldFailWhenCacheEvictionIsConfiguredInHeartbeatMode() {
 		assertThatThrownBy(() -> start("macula.gossip.cache.names=prices", "macula.gossip.connection-mode=heartbeat"))
 			.rootCause()
 			.hasMessageContainingAll("cache.names", "connection-mode");

@@ -126,7 +126,7 @@ class CacheProviderTests {
 	}
 
 	@Test
-	void cacheWithAnUnknownStoreTypeShouldReceiveRemoteEvictionsOnlyIfConfiguredByName(CapturedOutput output) {
+	void cacheOfAnUnknownTypeShouldReceiveEvictionsOnlyWhenListedByName(CapturedOutput output) {
 		ApplicationContext wildcard = this.cluster.start("billing", WithUnknownStore.class, ALL);
 		wildcard.getBean(Prices.class).evict("a");
 		wildcard.getBean(Prices.class).evict("a");

@@ -45,7 +45,7 @@ class TenantCacheTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Routing.class, Prefixing.class })
-	void whenATenantsEntryIsEvictedShouldEvictItOnTheOtherInstance(Class<?> application) {
+	void evictionShouldRemoveATenantsEntryFromTheOtherInstance(Class<?> application) {
 		Rates first = start(application, "*").getBean(Rates.class);
 		Rates second = start(application, "*").getBean(Rates.class);
 		tenant.set("acme");
@@ -72,8 +72,9 @@ class TenantCacheTests {
 		context.getBean(Rates.class).get("EUR");
 		IntStream.range(0, 5).forEach((read) -> context.getBean(BroadcastCaches.class).coverage());
 		assertThat(manager.getCacheNames()).containsExactly("public:rates");
-		// No annotation names the cache "direct". To detect the prefix, the starter must
-		// call getCache once, which creates a third cache.
+		// The cache manager prefixes cache names, and no annotation mentions the cache
+		// "direct". The starter can detect the prefix only by calling getCache once. That
+		// call creates a third cache.
 		manager.getCache("direct");
 		IntStream.range(0, 5).forEach((read) -> context.getBean(BroadcastCaches.class).coverage());
 		assertThat(manager.getCacheNames()).hasSize(3);
