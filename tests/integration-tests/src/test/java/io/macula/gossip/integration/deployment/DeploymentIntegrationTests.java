@@ -26,7 +26,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Deploys three instances of {@link Shop} on separate hosts, and applies restarts and
  * faults in a seeded random order. By default, each kind of restart or fault occurs once.
- * {@code -Dgossip.deployment.minutes} repeats them for the given time.
+ * To repeat them, set the system property {@code gossip.deployment.minutes} to the number
+ * of minutes that the test should run.
  */
 @Requires(Lan.Possible.class)
 @Tag("deployment")
@@ -60,7 +61,7 @@ class DeploymentIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 6, 1 })
 	@Timeout(value = 2, unit = TimeUnit.HOURS)
-	void whenInstancesRestartOrFailEveryLostEventOrJobRunShouldBeReported(int schedulerThreads) throws Exception {
+	void clusterShouldReportAllMissedEventsAndJobsWhenInstancesRestartOrFail(int schedulerThreads) throws Exception {
 		this.schedulerThreads = schedulerThreads;
 		long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(Long.getLong("gossip.deployment.minutes", 0));
 		try (Lan hosts = new Lan(DATABASE_HOST); ChildProcess database = startDatabase(hosts)) {
@@ -107,8 +108,8 @@ class DeploymentIntegrationTests {
 	}
 
 	/**
-	 * Start the instances. Three JVMs that start at once can stall each other, so the
-	 * start-up is recorded as a fault period, in which requests may fail.
+	 * Start the instances. Three JVMs that start simultaneously can stall each other. The
+	 * start-up is therefore recorded as a fault, during which requests may fail.
 	 */
 	private void deploy() throws InterruptedException {
 		long begun = System.nanoTime();

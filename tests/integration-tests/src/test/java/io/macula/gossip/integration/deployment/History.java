@@ -124,8 +124,8 @@ final class History {
 	}
 
 	/**
-	 * Check that a new leader runs the daily job once, unless the job has already run on
-	 * any instance since the new leader joined the cluster.
+	 * Check that each new leader runs the daily job once. A new leader must skip the job
+	 * if any instance has run it since that leader joined the cluster.
 	 */
 	void assertTheDailyJobFollowedTheRule() {
 		List<Run> runs = new ArrayList<>();
@@ -211,9 +211,10 @@ final class History {
 	}
 
 	/**
-	 * Check that each cron execution that was skipped during a change of leader was
-	 * logged as missed. During a fault, the first and last second of the gap are exempt,
-	 * because the fault may interrupt the old leader's job or delay the new leader's job.
+	 * A change of leader can leave a gap in which the cron job does not run. Check that
+	 * each execution in such a gap was logged as missed. If a fault caused the gap,
+	 * ignore the gap's first and last second. The fault may have interrupted the old
+	 * leader's job or delayed the new leader's job.
 	 */
 	void assertEveryMissedRunWasReported() {
 		Set<Long> reported = new HashSet<>();
@@ -233,8 +234,9 @@ final class History {
 		for (int i = 1; i < begins.size(); i++) {
 			Begin before = begins.get(i - 1);
 			Begin next = begins.get(i);
-			// Ignore a gap that follows an execution longer than 1 s (a paused process).
-			// Spring itself schedules no execution while the previous one is in progress.
+			// An execution takes longer than 1 s if its process was paused. Ignore the
+			// gap after such an execution, because Spring does not start a job that is
+			// still running.
 			boolean stretched = runs.stream()
 				.anyMatch((run) -> run.begin() == before.at() && run.end() - run.begin() > SECOND);
 			if (before.process() != next.process() && !stretched) {

@@ -42,9 +42,10 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 
 /**
- * An application that uses the whole product: it calls its own instances, caches rows of
- * a shared database, publishes events, and has jobs. It reports what happens in lines
- * that start with {@code > }, with times of the machine's monotonic clock.
+ * An application that uses all of the starter's features. It calls its own instances,
+ * caches rows of a shared database, publishes events and runs jobs. It reports what
+ * happens in lines that start with {@code > }. The times in these lines come from the
+ * machine's monotonic clock.
  */
 @EnableAutoConfiguration
 @EnableCaching(order = 0)
@@ -56,8 +57,8 @@ public class Shop {
 	static final int ITEMS = 20;
 
 	/**
-	 * The duration of a slow export job. It exceeds the 20 s for which a leader handover
-	 * waits at most.
+	 * The duration of a slow export job. It is longer than the 20 s timeout of a leader
+	 * handover.
 	 */
 	static final Duration LONG_RUN = Duration.ofSeconds(25);
 
@@ -111,8 +112,8 @@ public class Shop {
 	}
 
 	/**
-	 * Print each second in which the scheduler can run a cron task. A job that is skipped
-	 * in any other second was skipped by a busy scheduler, not by the starter.
+	 * Print a tick every second. A missing tick shows that Spring's scheduler was busy.
+	 * The test does not blame the starter for a job that was skipped in that second.
 	 */
 	@Scheduled(cron = "* * * * * *")
 	void tick() {

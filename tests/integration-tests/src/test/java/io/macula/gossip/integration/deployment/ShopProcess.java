@@ -40,7 +40,8 @@ final class ShopProcess extends ApplicationProcess {
 	}
 
 	/**
-	 * Return the reports of the given kinds in order, each split into words.
+	 * Return the lines that the process has printed for the given kinds of report, such
+	 * as {@code request}. The lines are in order, and each is split into words.
 	 */
 	List<String[]> reports(String... kinds) {
 		return lines().stream()
