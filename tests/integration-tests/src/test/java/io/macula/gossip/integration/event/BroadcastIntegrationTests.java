@@ -72,7 +72,7 @@ class BroadcastIntegrationTests {
 	}
 
 	@Test
-	void whenOneReceiverBlocksShouldDeliverEventsToOtherReceiversWithoutRunningOutOfMemory() throws Exception {
+	void senderShouldKeepDeliveringToOtherReceiversWhenOneReceiverBlocks() throws Exception {
 		Instance sender = this.cluster.launch(CACHES);
 		Instance blocked = this.cluster.launch(CACHES);
 		Instance healthy = this.cluster.launch(CACHES);

@@ -122,7 +122,7 @@ class BusTests {
 	}
 
 	@Test
-	void whenClusterHasNoSecretShouldRefuseEnvironmentChangeAndShutdownEventsEvenIfEnabled() {
+	void busShouldRefuseEnvironmentChangesAndShutdownsWhenTheClusterHasNoSecret() {
 		ApplicationContext sender = start("orders", "macula.gossip.secret");
 		ApplicationContext open = start("billing", "macula.gossip.secret", "spring.cloud.bus.env.enabled=true",
 				"spring.cloud.bus.shutdown.enabled=true");

@@ -95,7 +95,7 @@ class ClusterEventTests {
 	}
 
 	@Test
-	void olderReceiverShouldIgnoreUnknownFieldsAndLogEachUnknownEventNameOnce(CapturedOutput output) {
+	void olderReceiverShouldIgnoreUnknownFieldsAndUnknownEvents(CapturedOutput output) {
 		ApplicationContext older = this.cluster.start("orders", Prices.class,
 				"spring.jackson.deserialization.fail-on-unknown-properties=true");
 		ApplicationContext newer = this.cluster.start("orders", NewerPrices.class);
@@ -131,7 +131,7 @@ class ClusterEventTests {
 	}
 
 	@Test
-	void whenAnEventCannotBeSentShouldFailBeforeAnyListenerRuns() {
+	void publishShouldThrowWithoutCallingListenersWhenAnEventCannotBeSent() {
 		ApplicationContext context = this.cluster.start("orders", Prices.class);
 		ClusterEventPublisher events = context.getBean(ClusterEventPublisher.class);
 		assertThatIllegalArgumentException().isThrownBy(() -> events.publish("text"))
@@ -147,7 +147,7 @@ class ClusterEventTests {
 	}
 
 	@Test
-	void whenTheSenderStopsRightAfterPublishingShouldStillDeliverItsEvents() {
+	void eventsShouldArriveWhenTheSenderStopsRightAfterPublishing() {
 		ConfigurableApplicationContext sender = this.cluster.start("orders", Prices.class);
 		ApplicationContext other = this.cluster.start("orders", Prices.class);
 		IntStream.range(0, 2000)
@@ -157,7 +157,7 @@ class ClusterEventTests {
 	}
 
 	@Test
-	void whenTracingIsEnabledRemoteListenerShouldRunInThePublishersTrace() {
+	void remoteListenerShouldRunInThePublishersTraceWhenTracingIsEnabled() {
 		try (Tracing tracing = Tracing.newBuilder().build()) {
 			ApplicationContext sender = this.cluster.start("orders", Prices.class);
 			ApplicationContext other = this.cluster.start("orders", TracedPrices.class);
@@ -187,7 +187,7 @@ class ClusterEventTests {
 
 	@Test
 	@RequiresBeam
-	void whenAnElixirNodeRunsTheDocumentedExampleShouldExchangeEvents(@TempDir Path directory) throws Exception {
+	void documentedElixirExampleShouldExchangeEventsWithAJavaNode(@TempDir Path directory) throws Exception {
 		String example = Pattern.compile("```elixir\\R(.*?)```", Pattern.DOTALL)
 			.matcher(Files.readString(Project.ROOT.resolve("docs/events.md")))
 			.results()

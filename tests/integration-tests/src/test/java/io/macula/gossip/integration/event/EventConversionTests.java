@@ -42,7 +42,7 @@ class EventConversionTests {
 	}
 
 	@Test
-	void whenJsonNamingStrategiesDifferEventsAndCallsShouldArriveIntactInBothDirections() {
+	void messagesShouldArriveIntactWhenInstancesUseDifferentJsonNamingStrategies() {
 		ApplicationContext plain = this.cluster.start("orders", Listeners.class);
 		ApplicationContext snake = this.cluster.start("orders", Listeners.class,
 				"spring.jackson.property-naming-strategy=SNAKE_CASE");
@@ -69,7 +69,7 @@ class EventConversionTests {
 	}
 
 	@Test
-	void whenAnEventIsGenericShouldReachTheListenerOfItsTypeArgument(CapturedOutput output) {
+	void genericEventShouldReachOnlyListenersWithAMatchingTypeArgument(CapturedOutput output) {
 		ApplicationContext sender = this.cluster.start("orders", Listeners.class);
 		ApplicationContext receiver = this.cluster.start("orders", Listeners.class);
 		Stream.of("no listener", new Price(1), new Stock(2))
@@ -80,7 +80,7 @@ class EventConversionTests {
 	}
 
 	@Test
-	void whenTheListenerIsInAChildContextShouldReceiveLocalAndRemoteEvents() {
+	void listenerInAChildContextShouldReceiveLocalAndRemoteEvents() {
 		ApplicationContext sender = this.cluster.start("orders", NoListeners.class);
 		ApplicationContext parent = this.cluster.start("orders", NoListeners.class);
 		try (AnnotationConfigApplicationContext child = new AnnotationConfigApplicationContext()) {

@@ -107,8 +107,9 @@ class StompTests {
 		this.sessions.add(session);
 		session.subscribe("/user/queue/orders", handler);
 		session.subscribe("/topic/prices", handler);
-		// The simple broker sends no receipts, but it handles a session's frames in
-		// order. Receiving this message therefore confirms both subscriptions.
+		// Spring's simple broker does not confirm subscriptions, but it handles a
+		// session's frames in order. When the following message arrives, both
+		// subscriptions are therefore active.
 		session.send("/topic/prices", "subscribed".getBytes(StandardCharsets.UTF_8));
 		Awaitility.await().until(() -> received.remove("subscribed"));
 		return received;
