@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class HazelcastIntegrationTests {
 
 	@Test
-	void whenFiveMembersStartAtOnceShouldFormOneClusterWithoutAMerge() throws Exception {
+	void membersShouldFormOneClusterWithoutAMergeWhenTheyStartSimultaneously() throws Exception {
 		try (Cluster cluster = new Cluster()) {
 			List<Instance> members = IntStream.range(0, 5)
 				.mapToObj((i) -> cluster.launch("macula.gossip.hazelcast.enabled=true"))

@@ -56,7 +56,7 @@ class HazelcastTests {
 	}
 
 	@Test
-	void membersConfiguredByFileByBeanOrByDefaultsShouldFormOneHazelcastCluster() throws Exception {
+	void membersShouldFormOneClusterRegardlessOfHowTheyAreConfigured() throws Exception {
 		ApplicationContext plain = this.cluster.start("orders", Application.class, ENABLED);
 		ApplicationContext file = this.cluster.start("orders", Application.class, ENABLED, file("cluster-name: dev"));
 		ApplicationContext bean = this.cluster.start("orders", WithConfigBean.class, ENABLED,
@@ -68,9 +68,10 @@ class HazelcastTests {
 			.containsExactly(3, 3, 3, 1);
 		assertThat(plain.getBean(CacheManager.class)).isNotNull();
 
-		// Hazelcast starts the gossip node before the context is ready. Even so, the
-		// application must receive every NodeUpEvent, must not be reported as ready too
-		// early, and must publish its HTTP port once the web server has started.
+		// Hazelcast starts the gossip node before the application context is ready. Check
+		// that this early start does no harm. The application must still receive every
+		// NodeUpEvent. It must not be reported as ready too early. It must publish its
+		// HTTP port once the web server has started.
 		assertThat(file.getBean(Application.class).up).contains(Cluster.name(plain));
 		assertThat(bean.getBean(WithConfigBean.class).earlyState).isEqualTo("running, not ready");
 		assertThat(plain.getBean(GossipClusterService.class).getNode(Cluster.name(bean)).orElseThrow().metadata())
@@ -78,7 +79,7 @@ class HazelcastTests {
 	}
 
 	@Test
-	void whenAnApplicationHasTwoHazelcastMembersEachMemberShouldJoinItsOwnCluster() {
+	void twoMembersInOneApplicationShouldJoinSeparateHazelcastClusters() {
 		this.cluster.start("orders", WithTwoMembers.class, ENABLED);
 		ApplicationContext second = this.cluster.start("orders", WithTwoMembers.class, ENABLED);
 		assertThat(second.getBeansOfType(HazelcastInstance.class).values()).hasSize(2).allSatisfy((member) -> {
@@ -88,7 +89,7 @@ class HazelcastTests {
 	}
 
 	@Test
-	void whenAutoStartupIsOffHazelcastShouldRunAloneWithoutStartingTheGossipNode() {
+	void hazelcastShouldRunAloneWhenGossipAutoStartupIsOff() {
 		ApplicationContext context = this.cluster.start("orders", Application.class, ENABLED,
 				"macula.gossip.auto-startup=false");
 		assertThat(context.getBean(GossipClusterService.class).isRunning()).isFalse();
