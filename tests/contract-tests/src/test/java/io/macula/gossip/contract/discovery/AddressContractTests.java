@@ -112,7 +112,7 @@ class AddressContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "false, false", "false, true", "true, true" })
-	void whenARefreshChangesServerSettingsShouldKeepPublishingTheOriginalAddress(boolean inChild,
+	void publishedAddressShouldStayTheSameWhenARefreshChangesServerSettings(boolean inChild,
 			boolean managementPort) {
 		Form form = new Form("/shop", managementPort);
 		try (ConfigurableApplicationContext owner = inChild ? cluster.start(Parent.class)
@@ -135,7 +135,7 @@ class AddressContractTests {
 	}
 
 	@Test
-	void whenARefreshedContextRestartsOnARandomPortShouldPublishTheNewPort() {
+	void instanceShouldPublishItsNewPortWhenItRestartsAfterARefresh() {
 		try (ConfigurableApplicationContext context = cluster.start(Shop.class, WEB)) {
 			refresh(context, context);
 			context.stop();
@@ -181,7 +181,7 @@ class AddressContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenOneOfTwoWebChildContextsClosesShouldStayReadyAndKeepLeadership(boolean published) {
+	void instanceShouldStayReadyWhenOneOfItsTwoWebContextsCloses(boolean published) {
 		try (ConfigurableApplicationContext parent = cluster.startCandidate(Parent.class, (beans) -> {
 		})) {
 			ConfigurableApplicationContext first = child(parent, new Form("/shop", false));
@@ -201,7 +201,7 @@ class AddressContractTests {
 	}
 
 	@Test
-	void readinessShouldRequireOneReadyWebContextAndAllOtherContexts() {
+	void instanceShouldBeReadyWhenAtLeastOneWebContextIsReady() {
 		try (ConfigurableApplicationContext parent = cluster.start(Parent.class);
 				GenericApplicationContext worker = new GenericApplicationContext(parent)) {
 			worker.refresh();

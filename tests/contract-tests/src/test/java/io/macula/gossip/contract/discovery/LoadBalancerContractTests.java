@@ -36,9 +36,10 @@ import org.springframework.web.reactive.function.client.WebClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that Spring Cloud LoadBalancer treats instances discovered in the cluster like
- * the same servers listed in properties. Each configuration runs against two services:
- * {@code joined-*} from the cluster and {@code listed-*} from properties.
+ * Tests that Spring Cloud LoadBalancer treats discovered instances like statically listed
+ * instances. Each configuration is tested with two services that have the same servers.
+ * The {@code joined-*} service is discovered through the cluster, and the {@code
+ * listed-*} service is listed in properties.
  */
 class LoadBalancerContractTests {
 
@@ -133,9 +134,10 @@ class LoadBalancerContractTests {
 	}
 
 	/**
-	 * A value of {@code spring.cloud.loadbalancer.configurations}.
+	 * A load balancer configuration and the expected distribution of calls.
 	 *
-	 * @param responses a pattern for the sorted names of the servers that respond
+	 * @param responses a regular expression for the responding servers' names, one per
+	 * call, sorted and concatenated, such as {@code a{6}b{6}}
 	 */
 	record Setup(String name, String configuration, String responses, List<String> settings) {
 
