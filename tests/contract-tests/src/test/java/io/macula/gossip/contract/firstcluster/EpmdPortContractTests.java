@@ -87,7 +87,7 @@ class EpmdPortContractTests {
 	}
 
 	@Test
-	void whenEpmdPortBecomesFreeShouldServeEpmdAndClearTheWarning(CapturedOutput output) throws Exception {
+	void nodeShouldStartServingEpmdWhenTheEpmdPortBecomesFree(CapturedOutput output) throws Exception {
 		takePort(Program.CLOSES);
 		ConfigurableApplicationContext context = start("secret=hush");
 		awaitLine(output, UNREGISTERED);

@@ -46,8 +46,8 @@ class FirstClusterContractTests {
 	private static final String BUNDLE = "distribution.ssl.bundle=links";
 
 	/**
-	 * How long to watch the log for unwanted warnings. This is longer than a node takes
-	 * to report a node that it cannot link with.
+	 * How long to watch the log for unwanted warnings. A node reports a failure to link
+	 * in less time than this.
 	 */
 	private static final Duration QUIET = Duration.ofSeconds(45);
 
@@ -72,7 +72,7 @@ class FirstClusterContractTests {
 	}
 
 	@TestFactory
-	List<DynamicTest> whenAnAnnouncedNodeCannotBeLinkedShouldLogHowToFixItOnce() {
+	List<DynamicTest> nodeShouldLogAdviceOnceWhenItCannotLinkToADiscoveredNode() {
 		return List.of(
 				unlinked("a name that only its host resolves", (hosts) -> hosts.startBoth("node-name=app@box{n}"),
 						"WARN", "'box2' does not resolve: add it to DNS.* default without macula.gossip.node-name",
@@ -149,7 +149,7 @@ class FirstClusterContractTests {
 	}
 
 	@TestFactory
-	List<DynamicTest> whenALinkFailureHasASpecificWarningShouldNotAlsoLogTheGenericWarning() {
+	List<DynamicTest> nodeShouldOmitTheGenericWarningWhenALinkFailureHasItsOwnWarning() {
 		return List.of(
 				ownWarning("a name at localhost on one node, without a secret",
 						(hosts) -> hosts.start(1, "secret=").start(2, "secret=", "node-name=app@localhost"),
@@ -232,8 +232,8 @@ class FirstClusterContractTests {
 	}
 
 	/**
-	 * Let the nodes announce themselves before TCP works, as happens behind a proxy that
-	 * is still starting.
+	 * Start both nodes while TCP is blocked, so that they announce themselves before they
+	 * can link. This happens behind a proxy that is still starting.
 	 */
 	private static void startSlowly(Hosts hosts) throws Exception {
 		hosts.network("no-tcp").startBoth();

@@ -21,7 +21,8 @@ final class Host extends ApplicationProcess {
 
 	/**
 	 * Start or restart the application.
-	 * @param changes settings without their prefix; an empty value removes one
+	 * @param changes properties to change, as {@code name=value} without the {@code
+	 * macula.gossip.} prefix; {@code name=} removes the property
 	 */
 	void start(String... changes) throws InterruptedException {
 		for (String change : changes) {

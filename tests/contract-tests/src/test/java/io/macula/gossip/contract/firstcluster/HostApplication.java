@@ -17,8 +17,8 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * The application that runs on one virtual host. The tests start dozens of these, so it
- * imports few auto-configurations and restarts within its JVM.
+ * The application that runs on one virtual host. The tests start it dozens of times. To
+ * save time, it imports few auto-configurations, and a restart reuses the running JVM.
  */
 @ImportAutoConfiguration({ SslAutoConfiguration.class, GossipAutoConfiguration.class,
 		GossipEndpointAutoConfiguration.class })

@@ -19,8 +19,8 @@ import org.springframework.util.StringUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The virtual LAN of one test scenario. Its hosts are 10.77.0.1 and 10.77.0.2. Each
- * resolves only its own name, box1 or box2.
+ * The virtual LAN of one test scenario. It has two hosts: box1 (10.77.0.1) and box2
+ * (10.77.0.2). Neither host can resolve the other host's name.
  */
 final class Hosts implements AutoCloseable {
 
@@ -59,8 +59,8 @@ final class Hosts implements AutoCloseable {
 	}
 
 	/**
-	 * Add an nftables rule for a host's incoming packets. The {@code heal} command
-	 * removes it.
+	 * Add an nftables rule for a host's incoming packets. The {@code heal} command of
+	 * {@code hosts.sh} removes the rule.
 	 */
 	Hosts filter(int host, String rule) {
 		return network("exec", host, "nft",
@@ -69,7 +69,8 @@ final class Hosts implements AutoCloseable {
 	}
 
 	/**
-	 * Start an application in a container on each host, with both hosts as its peers.
+	 * Start one application on each host, inside a container. Each application lists the
+	 * addresses of both hosts as peers.
 	 */
 	Hosts startContainers(int publishedLinkPort, String... settings) throws Exception {
 		network("up", 4);
@@ -85,8 +86,8 @@ final class Hosts implements AutoCloseable {
 	}
 
 	/**
-	 * Run EPMD in a container on the first host, and publish its port there, as a Compose
-	 * file for RabbitMQ may.
+	 * Run EPMD in a container, and publish the EPMD port on the first host. A Docker
+	 * Compose file for RabbitMQ may do the same.
 	 */
 	Hosts publishEpmdOfContainer() {
 		network("up", 3).network("container", 1, 3, "tcp:4369:4369");
@@ -128,7 +129,8 @@ final class Hosts implements AutoCloseable {
 	}
 
 	/**
-	 * Start an Erlang node on host 2, with the secret and the cookie {@code chocolate}.
+	 * Start an Erlang node on host 2. The node uses the cluster's secret, and its cookie
+	 * is {@code chocolate}.
 	 */
 	Hosts startErlang() throws InterruptedException {
 		network("exec", 2, "erlc", "-o", this.directory,

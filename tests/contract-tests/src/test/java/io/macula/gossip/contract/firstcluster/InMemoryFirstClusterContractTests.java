@@ -65,7 +65,7 @@ class InMemoryFirstClusterContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "secret=hush, WARN", "trust-open-cluster=false, WARN", "distribution.cookie=chocolate, INFO" })
-	void whenAnAnnouncedNodeCannotBeLinkedShouldLogTheReasonOnceAndStayHealthy(String setting, String level,
+	void nodeShouldLogTheReasonOnceWhenItCannotLinkToADiscoveredNode(String setting, String level,
 			CapturedOutput output) {
 		this.contextRunner.withPropertyValues("macula.gossip." + setting).run((context) -> {
 			startOther(context, announcingAs("other@192.0.2.1"));
@@ -85,7 +85,7 @@ class InMemoryFirstClusterContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "secret=hush", "trust-open-cluster=false" })
-	void whenFiftyNodesStayUnlinkedForTheSameReasonShouldLogOnlyAFewLines(String setting, CapturedOutput output) {
+	void nodeShouldLogOnlyAFewLinesWhenFiftyLinksFailForTheSameReason(String setting, CapturedOutput output) {
 		this.contextRunner.withPropertyValues("macula.gossip." + setting).run((context) -> {
 			for (int i = 1; i <= 50; i++) {
 				startOther(context, announcingAs("other@192.0.2." + i));
@@ -107,7 +107,7 @@ class InMemoryFirstClusterContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "'10.0.0.1:45892,10.0.0.2:45892', 1", "10.0.0.1:31000, 1", "'10.0.0.1,10.0.0.2', 0" })
-	void whenTwoClustersShareTheSamePeerPortsShouldWarn(String peers, int warnings, CapturedOutput output) {
+	void starterShouldWarnWhenTwoClustersUseTheSamePeerPorts(String peers, int warnings, CapturedOutput output) {
 		this.contextRunner.withUserConfiguration(SecondCluster.class)
 			.withPropertyValues("macula.gossip.secret=hush", "macula.gossip.peers=" + peers)
 			.run((context) -> {
@@ -135,7 +135,7 @@ class InMemoryFirstClusterContractTests {
 			PEERS,         peers,         ${MACULA_GOSSIP_PEERS},      0
 			PEERS,         port,          45900,                       0
 			""")
-	void whenAnEmptyEnvironmentVariableOverridesAPropertyShouldLogTheVariableNameOnce(String variable, String property,
+	void emptyEnvironmentVariableShouldBeLoggedOnceWhenItOverridesAProperty(String variable, String property,
 			String value, int lines, CapturedOutput output) {
 		withEmptyVariable(variable, property, value).run((context) -> {
 			assertThat(context).hasNotFailed();
@@ -146,7 +146,7 @@ class InMemoryFirstClusterContractTests {
 	}
 
 	@Test
-	void whenAnArgumentOverridesAnEmptyVariableShouldNotLogTheVariable(CapturedOutput output) {
+	void emptyEnvironmentVariableShouldNotBeLoggedWhenAPropertyOverridesIt(CapturedOutput output) {
 		withEmptyVariable("PORT", "port", "45900").withPropertyValues("macula.gossip.port=45901").run((context) -> {
 			assertThat(endpoint(context).group()).endsWith("45901");
 			assertThat(output).doesNotContain("is empty");
@@ -154,7 +154,7 @@ class InMemoryFirstClusterContractTests {
 	}
 
 	@Test
-	void whenEnvironmentVariableNamesAreUsedAsPropertiesShouldSuggestTheCorrectNames(CapturedOutput output)
+	void starterShouldSuggestTheCorrectNameWhenAPropertyIsSpelledLikeAnEnvironmentVariable(CapturedOutput output)
 			throws IOException {
 		List<String> properties = SettingNames.all();
 		String[] variables = properties.stream()
@@ -179,7 +179,7 @@ class InMemoryFirstClusterContractTests {
 			PORT,          45900 # a comment,   45900,               0
 			SECRET,        hush,                another,             1
 			""")
-	void whenFileAndEnvironmentGiveAVariableDifferentValuesShouldWarn(String variable, String inFile, String exported,
+	void starterShouldWarnWhenAVariableInAFileDiffersFromTheEnvironment(String variable, String inFile, String exported,
 			int lines, CapturedOutput output) {
 		withVariable(variable, exported, Map.of("MACULA_GOSSIP_" + variable, inFile)).run((context) -> {
 			assertThat(context).hasNotFailed();
@@ -195,7 +195,7 @@ class InMemoryFirstClusterContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "first-half${unset}second-half", "first-half${my.key}second-half" })
-	void logMessageAboutAnEmptySecretVariableShouldNotRevealTheOverriddenSecret(String key, CapturedOutput output) {
+	void logShouldNotRevealASecretThatAnEmptyEnvironmentVariableOverrides(String key, CapturedOutput output) {
 		LoggingSystem logging = LoggingSystem.get(getClass().getClassLoader());
 		logging.setLogLevel("io.macula", LogLevel.DEBUG);
 		try {
