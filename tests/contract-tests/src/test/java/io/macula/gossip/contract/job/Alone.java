@@ -17,8 +17,8 @@ enum Alone {
 			"spring.autoconfigure.exclude=io.macula.gossip.autoconfigure.leader.GossipLeaderAutoConfiguration"),
 
 	/**
-	 * Standalone mode. The interface is set as a precaution: a release that lacks this
-	 * mode would otherwise use the real network.
+	 * Standalone mode. The {@code interfaces} property is a precaution: a version of the
+	 * starter without standalone mode would otherwise use the real network.
 	 */
 	STANDALONE("macula.gossip.standalone=true", "macula.gossip.interfaces=127.0.0.1");
 

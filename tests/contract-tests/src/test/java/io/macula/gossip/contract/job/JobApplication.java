@@ -44,8 +44,8 @@ class JobApplication {
 	}
 
 	/**
-	 * Make the cron jobs of some instances due at the same second.
-	 * @return whether they were scheduled before that second
+	 * Schedule the cron jobs of the given instances for the same due time.
+	 * @return {@code true} if scheduling finished before the due time
 	 */
 	static boolean scheduleCronJobs(int seconds, ConfigurableApplicationContext... contexts) {
 		ZonedDateTime due = ZonedDateTime.now().plusSeconds(seconds).withNano(0);

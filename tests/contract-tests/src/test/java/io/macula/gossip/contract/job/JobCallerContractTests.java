@@ -126,7 +126,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenNodeUpListenerIsSkippedBeforeTheLeaderIsKnownShouldNotWarn(CapturedOutput output) {
+	void starterShouldNotWarnWhenItSkipsANodeUpListenerBeforeTheLeaderIsKnown(CapturedOutput output) {
 		ApplicationContext leader = start(Application.class);
 		NodeUpEvent event = new NodeUpEvent(Cluster.service(leader),
 				Cluster.service(leader).getTrustedNodes().iterator().next());
@@ -137,7 +137,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenARequestOrMessageHandlerIsLeaderOnlyShouldWarnInLogAndEndpoint(CapturedOutput output) {
+	void starterShouldWarnWhenARequestHandlerOrMessageHandlerIsLeaderOnly(CapturedOutput output) {
 		ApplicationContext context = this.cluster.startCandidate(Application.class,
 				(beans) -> beans.registerBean("routed", Routed.class),
 				"management.endpoints.web.exposure.include=gossip");
@@ -148,7 +148,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenAnotherJobsCallIsSkippedDuringACatchUpRunShouldWarn(CapturedOutput output) throws Exception {
+	void leaderShouldWarnWhenAJobCallsAMethodThatIsBusyWithACatchUpRun(CapturedOutput output) throws Exception {
 		ApplicationContext leader = start(Slow.class);
 		Slow job = leader.getBean(Slow.class);
 		try {
@@ -169,7 +169,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void whenALeaderOnlyListenerBypassesTheSpringProxyShouldWarn(CapturedOutput output) {
+	void starterShouldWarnWhenALeaderOnlyListenerBypassesTheSpringProxy(CapturedOutput output) {
 		start(Bypassed.class);
 		assertThat(Warnings.in(output)).singleElement().asString().contains("onNodeDown", "@EventListener");
 	}

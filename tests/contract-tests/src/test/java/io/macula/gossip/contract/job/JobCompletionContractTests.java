@@ -118,7 +118,7 @@ class JobCompletionContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { CronJob.class, JobOnEveryInstance.class })
-	void awaitTerminationShouldKeepTheExecutorAvailableToALongRunningJob(Class<?> application) {
+	void longJobShouldStillBeAbleToUseTheExecutorWhenAwaitTerminationIsEnabled(Class<?> application) {
 		stopDuringTheJob(start(application, Scheduler.ONE_THREAD,
 				Stream.concat(AWAIT_BOTH.stream(), Stream.of("spring.lifecycle.timeout-per-shutdown-phase=100ms"))
 					.toList()));
@@ -128,7 +128,7 @@ class JobCompletionContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { CronJob.class, MonoJob.class })
-	void whenAJobOutlastsTheShutdownTimeoutShouldNameTheJobInAWarning(Class<?> application, CapturedOutput output) {
+	void warningShouldNameAJobThatOutlastsTheShutdownTimeout(Class<?> application, CapturedOutput output) {
 		ConfigurableApplicationContext context = start(application, Scheduler.VIRTUAL_THREADS,
 				List.of("spring.lifecycle.timeout-per-shutdown-phase=500ms"));
 		Awaitility.await().untilTrue(this.steps.begun);
@@ -138,7 +138,7 @@ class JobCompletionContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { CronJob.class, MonoJob.class, OnAnExecutorService.class })
-	void whenAJobClosesTheContextShouldNotWaitForThatJob(Class<?> application, CapturedOutput output) {
+	void shutdownShouldNotWaitForTheJobThatClosesTheContext(Class<?> application, CapturedOutput output) {
 		ConfigurableApplicationContext context = start(application, Scheduler.VIRTUAL_THREADS, List.of());
 		CompletableFuture<Boolean> closed = new CompletableFuture<>();
 		this.steps.instead = () -> {

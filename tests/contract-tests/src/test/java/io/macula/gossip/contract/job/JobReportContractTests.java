@@ -33,8 +33,9 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the log messages and meters for jobs. If a cluster cannot run a job as plain
- * Spring would, it logs that once. The meters do not count skipped calls as runs.
+ * Tests the log messages and meters for jobs. If a job cannot run as it would in plain
+ * Spring, the starter logs the difference once. The meters do not count skipped calls as
+ * runs.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class JobReportContractTests {
@@ -47,7 +48,7 @@ class JobReportContractTests {
 	}
 
 	@Test
-	void whenABeanCallsItsOwnLeaderOnlyMethodShouldWarnWithTheMethodName(CapturedOutput output) {
+	void starterShouldWarnWhenABeanCallsItsOwnLeaderOnlyMethod(CapturedOutput output) {
 		start(SelfCalls.class);
 		assertThat(Warnings.in(output)).allMatch((line) -> line.contains("another bean"))
 			.map((line) -> line.replaceFirst(".*SelfCalls\\.(\\w+) .*", "$1"))

@@ -47,8 +47,9 @@ import org.springframework.util.StringUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests shutdown during a long job. Shutdown waits for the job only once, for at most
- * Spring's timeout. The next leader does not start that job in the meantime.
+ * Tests the shutdown of a leader that is running a long job. The total wait for the job
+ * must not exceed Spring's shutdown timeout. The next leader must not start the job
+ * during that wait.
  */
 @Tag("slow")
 @Tag("gate")
@@ -88,7 +89,7 @@ class JobShutdownContractTests {
 
 	@ParameterizedTest
 	@MethodSource("applications")
-	void shutdownTimeoutShouldInterruptAJobBeforeTheNextLeaderRunsIt(Class<?> application, Scheduler scheduler,
+	void jobThatOutlastsTheShutdownTimeoutShouldBeInterruptedBeforeTheHandover(Class<?> application, Scheduler scheduler,
 			String property) {
 		ConfigurableApplicationContext leader = startBoth(application, scheduler, TIMEOUT, property,
 				"spring.task.scheduling.shutdown.await-termination-period=" + (property.contains("await") ? "2s" : ""));
@@ -128,7 +129,7 @@ class JobShutdownContractTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "ONE_THREAD", "VIRTUAL_THREADS" })
-	void whenAJobEndsWithinTheShutdownTimeoutShouldNotInterruptItOrWarn(Scheduler scheduler, CapturedOutput output) {
+	void shutdownShouldNotInterruptAJobThatEndsWithinTheTimeout(Scheduler scheduler, CapturedOutput output) {
 		ConfigurableApplicationContext leader = startBoth(DelayedJob.class, scheduler);
 		CompletableFuture<Void> closed = CompletableFuture.runAsync(leader::close);
 		Awaitility.await().during(Duration.ofSeconds(4)).until(() -> this.stopping.running.get() == 1);
@@ -140,7 +141,7 @@ class JobShutdownContractTests {
 	}
 
 	@Test
-	void startUpTaskThatUsesAnExecutorShouldBeInterruptedBeforeItsBeanIsDestroyed() {
+	void shutdownShouldInterruptAStartUpTaskOnAnExecutorBeforeDestroyingBeans() {
 		ConfigurableApplicationContext leader = this.cluster.startCandidate(TaskWithAnExecutor.class,
 				this.stopping::register);
 		Awaitility.await().until(() -> this.stopping.running.get() > 0);

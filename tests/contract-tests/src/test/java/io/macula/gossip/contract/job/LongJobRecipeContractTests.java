@@ -31,8 +31,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests the settings that {@code shutdown.md} recommends for long jobs. With these
- * settings, a job finishes before its instance stops, even if it runs longer than the
- * starter waits for jobs.
+ * settings, a job finishes before its instance stops, even if the job outlasts the
+ * starter's own shutdown timeout.
  */
 @Tag("slow")
 @Tag("gate")
@@ -60,7 +60,8 @@ class LongJobRecipeContractTests {
 	}
 
 	/**
-	 * All applications stop in parallel, so the test waits only once.
+	 * The applications of all scenarios shut down in parallel, so that their waiting
+	 * times overlap.
 	 */
 	@TestFactory
 	Stream<DynamicTest> withTheDocumentedSettingsALongJobShouldFinishBeforeShutdown() throws IOException {

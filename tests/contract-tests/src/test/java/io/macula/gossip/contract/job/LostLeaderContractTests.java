@@ -40,10 +40,10 @@ import org.springframework.scheduling.annotation.EnableAsync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests a follower that loses its link to the leader. A leader-only call from a
- * membership listener runs if the leader has crashed, and is skipped if only the link was
- * reset. Reactive and event-loop callers cannot block until the cause is known, so their
- * calls are skipped.
+ * Tests a follower that loses its link to the leader. The follower's node-down listener
+ * then calls leader-only methods. These calls run if the leader has crashed, and are
+ * skipped if only the link was reset. Calls from reactive code or an event loop cannot
+ * wait to learn which case applies, so they are always skipped.
  */
 @Tag("slow")
 @Requires(Lan.Possible.class)
@@ -116,9 +116,10 @@ class LostLeaderContractTests {
 		}
 
 		/**
-		 * Return whether this follower is linked with the leader and knows its link port.
-		 * If the port is unknown, {@code awaitRefusal} returns a completed future. A
-		 * successful {@code cancel} therefore means that the port is known.
+		 * Return whether this follower is linked to the leader and knows the leader's
+		 * link port. The check uses {@code awaitRefusal}, which returns a completed
+		 * future if the port is unknown. So the future can be cancelled only if the port
+		 * is known.
 		 */
 		private static boolean knowsPortOfLeader(ApplicationContext context) {
 			GossipClusterService cluster = context.getBean(GossipClusterService.class);

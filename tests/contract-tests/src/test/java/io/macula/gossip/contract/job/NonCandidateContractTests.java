@@ -42,7 +42,7 @@ class NonCandidateContractTests {
 	}
 
 	@Test
-	void whenALeaderOnlyCallIsSkippedShouldLogTheLeadersName(CapturedOutput output) {
+	void nonCandidateShouldLogTheNameOfTheLeaderWhenItSkipsACall(CapturedOutput output) {
 		ApplicationContext worker = startWorker();
 		ApplicationContext web = startWeb("logging.level." + Leadership.class.getName() + "=debug");
 		awaitLeader(web, worker);
@@ -76,7 +76,7 @@ class NonCandidateContractTests {
 	@Test
 	@Tag("slow")
 	@Timeout(240)
-	void whenThereIsNoLeaderForAMinuteShouldLogItOnce(CapturedOutput output) {
+	void nonCandidateShouldLogOnceWhenThereIsNoLeaderForAMinute(CapturedOutput output) {
 		ApplicationContext alone = startWeb("spring.application.name=laptop");
 		ApplicationContext worker = startWorker();
 		ApplicationContext web = startWeb("spring.application.name=orders");

@@ -79,7 +79,7 @@ class SlowStopContractTests {
 
 	@ParameterizedTest
 	@MethodSource("workers")
-	void whenShutdownGivesUpWaitingForAJobShouldNameTheJobInAWarning(Class<?> application, boolean standalone,
+	void warningShouldNameTheJobWhenShutdownGivesUpWaiting(Class<?> application, boolean standalone,
 			CapturedOutput output) {
 		start(application, standalone, TIMEOUT).close();
 		assertThat(output).containsOnlyOnce(WAITING).containsPattern("INFO.*" + WAITING + ".*\\.run\\(");
@@ -103,7 +103,7 @@ class SlowStopContractTests {
 	}
 
 	@Test
-	void stoppingTheContextShouldLogThatItIsWaitingForAJob(CapturedOutput output) {
+	void starterShouldLogThatItIsWaitingForAJobWhenTheContextStops(CapturedOutput output) {
 		CompletableFuture<Void> stopped = CompletableFuture.runAsync(start(OnItsOwnExecutor.class, false)::stop);
 		Awaitility.await().until(() -> stopped.isDone() || output.getAll().contains(WAITING));
 		this.work.queue.add("end");
