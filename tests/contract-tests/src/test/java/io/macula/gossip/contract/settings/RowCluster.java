@@ -14,7 +14,8 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * The applications of one {@link Row}, on loopback sockets of their own.
+ * The cluster of applications that tests one {@link Row}. Each cluster uses its own ports
+ * on the loopback interface.
  */
 final class RowCluster implements AutoCloseable {
 

@@ -38,8 +38,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SettingsContractTests {
 
 	/**
-	 * How long to watch a lone node for warnings. This is longer than a node takes to
-	 * report a local problem.
+	 * How long to watch a lone node for warnings. A node reports a problem with its own
+	 * set-up in less time than this.
 	 */
 	private static final Duration ALONE = Duration.ofSeconds(7);
 
@@ -69,8 +69,8 @@ class SettingsContractTests {
 	}
 
 	/**
-	 * Each line of {@code settings.txt} gets its own cluster. The first nodes of all
-	 * clusters start together, so the test waits for warnings only once.
+	 * Each line of {@code settings.txt} gets its own cluster. The test starts one node of
+	 * every cluster up front, so that a single wait for warnings covers all clusters.
 	 */
 	@TestFactory
 	@Tag("slow")
@@ -90,8 +90,8 @@ class SettingsContractTests {
 	}
 
 	/**
-	 * Assert that only the two documented warnings appear: for an open cluster, and for
-	 * too few candidates.
+	 * Assert that no unexpected warning is logged. Two documented warnings are allowed:
+	 * that the cluster is open, and that there are too few candidates for leadership.
 	 */
 	private static void assertNoWarning(CapturedOutput output) {
 		Awaitility.await()

@@ -42,10 +42,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * Tests properties that refer to an unset variable in an application's own tests. Such a
- * property logs a warning and keeps its default. Secrets, cookies, cache names and
- * metadata keep the literal text instead. If the test starts its node on the real
- * network, an unset variable makes start-up fail.
+ * Tests how the starter treats an unresolved placeholder while an application's tests are
+ * running. Normally it logs a warning and uses the property's default. For secrets,
+ * cookies, cache names and metadata, it keeps the placeholder as literal text. If the
+ * node uses the real network, start-up fails.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class UnsetVariableContractTests {
@@ -62,11 +62,11 @@ class UnsetVariableContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Plain.class, InMemory.class, OnLoopback.class, InMemoryWithAutoStartup.class })
-	void propertyWithAnUnsetVariableShouldWarnAndKeepItsDefault(Class<?> test, CapturedOutput output) throws Exception {
+	void propertyShouldKeepItsDefaultWhenItRefersToAnUnsetVariable(Class<?> test, CapturedOutput output) throws Exception {
 		List<String> names = SettingNames.all()
 			.stream()
-			// Skip the properties that keep the literal text. Also skip auto-startup,
-			// because tests override the application's value.
+			// Skip the properties that keep an unresolved placeholder as literal text.
+			// Also skip auto-startup, because the starter overrides it in tests.
 			.filter((name) -> !KEYS.contains(name) && !name.matches(".*(cache.names|metadata|auto-startup)"))
 			.toList();
 		load(test, names.stream().map((name) -> name + "=" + UNSET), (context) -> {
@@ -105,7 +105,7 @@ class UnsetVariableContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "peers", "port", "leader.enabled" })
-	void unsetVariableShouldFailAtStartUpIfTheTestUsesTheRealNetwork(String name) {
+	void unsetVariableShouldPreventStartUpWhenTheNodeUsesTheRealNetwork(String name) {
 		assertThatException()
 			.isThrownBy(() -> load(OnTheRealNetwork.class, Stream.of("macula.gossip." + name + "=" + UNSET),
 					(context) -> assertThat(context).as("the context must not start with an unresolved %s", name)
@@ -137,7 +137,8 @@ class UnsetVariableContractTests {
 	}
 
 	/**
-	 * Load the context of a test class as JUnit would, check it and close it.
+	 * Load the context of a test class as JUnit would, run the check on the context, and
+	 * then close the context.
 	 */
 	private static void load(Class<?> test, Stream<String> properties, Consumer<ApplicationContext> check)
 			throws Exception {
