@@ -39,9 +39,9 @@ import org.springframework.http.ProblemDetail;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Contract tests for values sent between instances. A value must arrive equal, arrive
- * with a change that the manual documents, or cause a warning on the sender. The expected
- * results are in {@code values.csv}.
+ * Contract tests for values sent between instances. Three results are allowed: the value
+ * arrives unchanged, the value changes in a way that the manual documents, or the sender
+ * logs a warning. The expected results are in {@code values.csv}.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -66,8 +66,8 @@ abstract class AbstractValueContract {
 
 	/**
 	 * Create the contract.
-	 * @param mapper the class of the application's own mapper bean, or {@code null} for
-	 * Spring Boot's
+	 * @param mapper the class of the application's own mapper bean, or {@code null} to
+	 * use Spring Boot's default mapper
 	 */
 	AbstractValueContract(Class<?> mapper) {
 		this.mapper = mapper;
@@ -104,9 +104,9 @@ abstract class AbstractValueContract {
 		List<String> results = new ArrayList<>();
 		for (Route route : Route.values()) {
 			String actual = send(SAMPLES.get(name), route, output);
-			// A caller may read a response as a different type, so the sender warns about
-			// a response only if data would be lost silently. These results are therefore
-			// accepted in place of a warning.
+			// The sender of a response does not know which type the caller will read it
+			// as. So the sender warns only if data would be lost silently. For a
+			// response, the following results are accepted in place of a warning.
 			boolean noWarningNeeded = route == Route.RESPONSE
 					&& Set.of("lost", "equal", "only the receiver warns").contains(actual);
 			results.add((noWarningNeeded && expected.equals("warns")) ? expected : actual);
@@ -133,7 +133,7 @@ abstract class AbstractValueContract {
 
 	@ParameterizedTest
 	@EnumSource(Route.class)
-	void whenSenderAndReceiverRecordsDifferShouldReadTheSharedComponents(Route route) throws InterruptedException {
+	void receiverShouldReadTheCommonFieldsWhenItExpectsADifferentRecordType(Route route) throws InterruptedException {
 		assertThat(send(route, new Before("a", "b"), After.class)).isEqualTo(new After("a", 0));
 	}
 
@@ -145,7 +145,7 @@ abstract class AbstractValueContract {
 
 	@ParameterizedTest
 	@EnumSource(Route.class)
-	void whenSentAndExpectedTypesShareNoFieldReceiverShouldRejectTheValue(Route route) throws InterruptedException {
+	void receiverShouldRejectAValueThatSharesNoFieldWithTheExpectedType(Route route) throws InterruptedException {
 		assertThat(send(route, new Unrelated("a"), After.class)).isNull();
 	}
 

@@ -61,9 +61,9 @@ enum Route {
 	private static final EventTarget RECEIVER = EventTarget.application("receiver");
 
 	/**
-	 * Send a value to a receiver that declares a type.
-	 * @return what arrives, or {@code null} if it is unreadable
-	 * @throws IllegalArgumentException if the sender cannot write it
+	 * Send a value to a receiver that expects the given type.
+	 * @return the received value, or {@code null} if the receiver cannot deserialize it
+	 * @throws IllegalArgumentException if the sender cannot serialize the value
 	 */
 	abstract Object send(Object value, Class<?> type, ApplicationContext sender, ApplicationContext receiver)
 			throws InterruptedException;

@@ -7,9 +7,10 @@ import java.util.function.Consumer;
 import org.springframework.util.ClassUtils;
 
 /**
- * A sample value of one class, for {@link AbstractValueContract}.
+ * A sample value for {@link AbstractValueContract} to send.
  *
- * @param changed the value that arrives instead, if the manual documents a change
+ * @param changed the expected value at the receiver, if the manual says that the value
+ * changes in transit
  * @param manual the phrase in the manual that documents the change
  */
 record Sample(Object value, Object changed, String manual) {
