@@ -70,13 +70,14 @@ final class Applications extends LoopbackApplications {
 	}
 
 	/**
-	 * Wait until ten calls to the {@code orders} service are answered by exactly the
-	 * instances with the given labels.
+	 * Send batches of ten calls to the {@code orders} service, until the set of
+	 * responding instances in one batch matches the given labels.
 	 */
 	static void awaitAnswersFrom(ConfigurableApplicationContext caller, String... labels) {
 		RestClient client = caller.getBean(RestClient.Builder.class).build();
-		// Time out before LoadBalancer's cache expires (35 s), so that a stale cache
-		// fails the test. Poll slowly, because each poll sends ten requests.
+		// Wait only 10 s, so that the test fails if the instance list changes only when
+		// LoadBalancer's 35 s cache expires. Poll slowly, because each poll sends ten
+		// requests.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.pollInterval(Duration.ofMillis(100))

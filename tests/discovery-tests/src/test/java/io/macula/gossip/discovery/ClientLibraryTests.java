@@ -99,7 +99,7 @@ class ClientLibraryTests {
 	}
 
 	@Test
-	void whenInstanceReadinessChangesGatewayShouldUpdateItsRoutes() {
+	void gatewayShouldUpdateItsRoutesWhenTheReadinessOfAnInstanceChanges() {
 		try (ConfigurableApplicationContext gateway = applications.start("gateway", Gateway.class,
 				"spring.main.web-application-type=reactive", "spring.cloud.gateway.server.webflux.enabled=true",
 				"spring.cloud.gateway.server.webflux.discovery.locator.enabled=true")) {
@@ -117,7 +117,7 @@ class ClientLibraryTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { SlowGateway.class, OwnDefinitionsGateway.class, OwnRoutesGateway.class })
-	void whenRouteRefreshesFinishOutOfOrderGatewayShouldStillRouteToTheInstance(Class<?> application) {
+	void gatewayShouldKeepTheNewestRoutesWhenRefreshesFinishOutOfOrder(Class<?> application) {
 		try (ConfigurableApplicationContext gateway = applications.start("gateway", application,
 				"spring.main.web-application-type=reactive", "spring.cloud.gateway.server.webflux.enabled=true",
 				"spring.cloud.gateway.server.webflux.discovery.locator.enabled=" + (application == SlowGateway.class));
@@ -158,7 +158,7 @@ class ClientLibraryTests {
 	}
 
 	@Test
-	void whenAnApplicationHasAnUnusualNameOrMetadataClientsShouldStillReachServices() {
+	void clientsShouldStillReachServicesWhenAnApplicationHasAnUnusualNameOrMetadata() {
 		try (ConfigurableApplicationContext spaced = applications.start("My Orders", OrdersApplication.class,
 				"label=spaced", "macula.gossip.metadata.cors=yes", "macula.gossip.metadata.response-timeout=soon",
 				"macula.gossip.metadata.weight=heavy");
@@ -179,7 +179,7 @@ class ClientLibraryTests {
 	}
 
 	@Test
-	void whenInstancesJoinAndLeaveSpringBootAdminShouldUpdateItsList() {
+	void springBootAdminShouldUpdateItsInstanceListWhenInstancesJoinOrLeave() {
 		try (ConfigurableApplicationContext admin = applications.start("admin", Admin.class)) {
 			String healthUrl = "http://127.0.0.1:%s/manage/health"
 				.formatted(orders.getEnvironment().getProperty("local.management.port"));
@@ -203,9 +203,10 @@ class ClientLibraryTests {
 	}
 
 	private static void awaitResponse(ConfigurableApplicationContext server, String path, String start) {
-		// Time out before the last repeated HeartbeatEvent (30 s) or LoadBalancer's cache
-		// expiry (35 s) could fix stale routes. Poll slowly, so that a route refresh in
-		// progress can finish first.
+		// Wait only 10 s, so that stale routes fail the test. A longer wait would hide
+		// them, because the starter repeats a HeartbeatEvent after 30 s and
+		// LoadBalancer's cache expires after 35 s. Poll slowly, so that a route refresh
+		// in progress can finish first.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.pollInterval(Duration.ofMillis(100))
@@ -287,9 +288,9 @@ class ClientLibraryTests {
 		private final AtomicReference<Mono<Route>> nextRefresh = new AtomicReference<>(Mono.empty());
 
 		/**
-		 * Return a locator that lets a test delay the next route refresh. It is one of
-		 * Gateway's own classes, because the starter repeats each HeartbeatEvent when it
-		 * finds a custom locator class.
+		 * Return a route locator that lets a test delay the next route refresh. The
+		 * locator must be an instance of one of Gateway's own classes. With a custom
+		 * locator class, the starter would repeat each HeartbeatEvent.
 		 */
 		@Bean
 		RouteLocator slowRoutes() {

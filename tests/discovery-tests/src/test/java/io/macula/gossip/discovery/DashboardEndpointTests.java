@@ -47,7 +47,7 @@ class DashboardEndpointTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "servlet", "reactive" })
-	void whenManagementPortAndPathsAreCustomShouldServePageAssetsAndData(String type) {
+	void dashboardShouldBeServedOnACustomManagementPortAndPath(String type) {
 		ConfigurableApplicationContext context = this.applications.start("orders", OrdersApplication.class, EXPOSED,
 				"spring.main.web-application-type=" + type,
 				"spring.autoconfigure.exclude=org.springframework.boot.reactor.netty.autoconfigure.actuate.web.server.NettyReactiveManagementContextAutoConfiguration",

@@ -82,7 +82,7 @@ class DiscoveryClientTests {
 	}
 
 	@Test
-	void whenApplicationRefusesTrafficShouldNotListIt(@Autowired ApplicationContext context) {
+	void getInstancesShouldOmitAnInstanceThatRefusesTraffic(@Autowired ApplicationContext context) {
 		AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
 		List<ServiceInstance> whileRefusing = this.discovery.getInstances("shop");
 		AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
@@ -91,7 +91,7 @@ class DiscoveryClientTests {
 	}
 
 	@Test
-	void whenReadinessChangesShouldUpdateBlockingAndReactiveClients() {
+	void blockingAndReactiveClientsShouldListOnlyReadyInstances() {
 		GossipTestNode first = this.network.addInstance("orders", FIRST);
 		this.network.addInstance("Orders", SECOND);
 		assertListed(FIRST, SECOND);
@@ -104,13 +104,13 @@ class DiscoveryClientTests {
 	}
 
 	@Test
-	void whenInstancesAreUnchangedGetInstancesShouldReturnTheSameListObject() {
+	void getInstancesShouldReturnTheSameListObjectWhenNoInstanceHasChanged() {
 		this.network.addInstance("orders", FIRST);
 		assertThat(this.discovery.getInstances("orders")).hasSize(1).isSameAs(this.discovery.getInstances("orders"));
 	}
 
 	@Test
-	void whenInstancesChangeLoadBalancerShouldUseTheNewInstancesImmediately() {
+	void loadBalancerShouldUseNewInstancesImmediately() {
 		assertThat(this.loadBalancer.choose("orders")).isNull();
 		GossipTestNode first = this.network.addInstance("orders", FIRST);
 		assertThat(this.loadBalancer.choose("orders").getUri()).isEqualTo(FIRST);
@@ -130,7 +130,7 @@ class DiscoveryClientTests {
 	}
 
 	@Test
-	void whenMetadataIsReplacedShouldStillListTheInstanceWithItsPort() {
+	void instanceShouldKeepItsPublishedPortWhenItsMetadataIsReplaced() {
 		this.cluster.updateMetadata(Map.of("zone", "north"));
 		ServiceInstance instance = this.discovery.getInstances("shop").get(0);
 		assertThat(instance.getPort()).isEqualTo(this.port);

@@ -28,7 +28,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * Tests for the discovery properties, and for discovery next to the real Eureka client.
+ * Tests for the discovery properties, and for applications that also use the real Eureka
+ * client.
  */
 class DiscoverySettingsTests {
 
@@ -60,7 +61,7 @@ class DiscoverySettingsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "discovery.host, http://orders", "discovery.port, 70000", "drain.timeout, -1s" })
-	void whenPropertyValueIsInvalidStartUpErrorShouldNameTheProperty(String property, String value) {
+	void startUpErrorShouldNameThePropertyThatHasAnInvalidValue(String property, String value) {
 		assertThatException()
 			.isThrownBy(() -> this.applications.start("orders", OrdersApplication.class,
 					"macula.gossip." + property + "=" + value, "spring.main.web-application-type=none"))
@@ -71,7 +72,7 @@ class DiscoverySettingsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "label=default order, eureka-instance.invalid", "macula.gossip.discovery.order=-1, 127.0.0.1" })
-	void whenEurekaAndGossipBothListAServiceShouldUseTheDiscoveryClientOrderedFirst(String property, String host)
+	void firstDiscoveryClientShouldWinWhenEurekaAndGossipListTheSameService(String property, String host)
 			throws IOException {
 		HttpServer eureka = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		eureka.createContext("/", DiscoverySettingsTests::sendRegistry);

@@ -61,8 +61,8 @@ class ElixirInstanceTests {
 				RestClient client = caller.getBean(RestClient.Builder.class).build();
 				assertThat(client.get().uri("http://prices/").retrieve().body(String.class)).isEqualTo("Elixir");
 			}
-			// The instance must disappear because its node is down, so time out before
-			// down nodes are forgotten anyway (30 s)
+			// Wait only 10 s, so that the test fails if the instance disappears only when
+			// its stopped node is forgotten after 30 s
 			Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> discovery.getInstances("prices").isEmpty());
 		}
 	}

@@ -15,8 +15,9 @@ import org.springframework.web.client.RestClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Calls {@code orders} from four threads, with 10 ms between the calls of each thread.
- * Records the responding label or the failure of each call.
+ * Calls the {@code orders} service from four threads, with 10 ms between the calls of
+ * each thread. For each call, it records either the label of the responding instance or
+ * the failure.
  */
 final class Load implements AutoCloseable {
 
@@ -52,8 +53,8 @@ final class Load implements AutoCloseable {
 	}
 
 	/**
-	 * Wait for 100 consecutive new calls that are answered by exactly the instances with
-	 * the given labels.
+	 * Wait until the set of instances that answered 100 consecutive new calls matches the
+	 * given labels.
 	 */
 	void awaitAnswersOnlyFrom(String... labels) {
 		int start = outcomes().size();

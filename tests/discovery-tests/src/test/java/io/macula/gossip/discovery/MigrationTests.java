@@ -93,7 +93,7 @@ class MigrationTests {
 	}
 
 	@Test
-	void whenEurekaOrConsulServiceNameDiffersFromTheApplicationNameShouldWarn(CapturedOutput output) {
+	void starterShouldWarnWhenTheNameInEurekaOrConsulDiffersFromTheApplicationName(CapturedOutput output) {
 		this.applications.start("orders", OrdersApplication.class, "spring.cloud.consul.discovery.serviceName=shop",
 				"eureka.instance.appname=store");
 		assertThat(output.getOut()).contains("as 'shop' (spring.cloud.consul", "as 'store' (eureka.instance.appname)");
@@ -128,7 +128,7 @@ class MigrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "blocking", "reactive" })
-	void whenABeanCallsAServiceFromItsConstructorTheCallShouldSucceed(String client) {
+	void beanShouldBeAbleToCallAServiceFromItsConstructor(String client) {
 		ConfigurableApplicationContext orders = this.applications.start("orders", Orders.class);
 		int port = Loopback.freePort();
 		ConfigurableApplicationContext caller = this.applications.start("caller", EarlyCaller.class,
@@ -141,7 +141,7 @@ class MigrationTests {
 	}
 
 	@Test
-	void whenConfigServerDiscoveryIsEnabledShouldFailAndSuggestAProperty() {
+	void startUpShouldFailWithAdviceWhenConfigServerDiscoveryIsEnabled() {
 		List<String> command = ChildProcess.java(OrdersApplication.class.getName(),
 				"--spring.cloud.config.enabled=true", "--spring.cloud.config.discovery.enabled=true",
 				"--spring.config.import=configserver:http://127.0.0.1:" + Loopback.freePort());

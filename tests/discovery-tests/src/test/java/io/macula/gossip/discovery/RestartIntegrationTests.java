@@ -41,7 +41,7 @@ class RestartIntegrationTests {
 	}
 
 	@Test
-	void whenThreeInstancesRestartOneAtATimeShouldFailNoRequest() throws Exception {
+	void noRequestShouldFailWhenThreeInstancesRestartOneAtATime() throws Exception {
 		List<String> labels = new ArrayList<>(List.of("old-0", "old-1", "old-2"));
 		List<ChildProcess> old = new ArrayList<>();
 		for (String label : labels) {
@@ -60,7 +60,7 @@ class RestartIntegrationTests {
 	}
 
 	@Test
-	void instanceShouldGetNoRequestsWhileWarmingUpOrFrozenOrAfterBeingKilled() throws Exception {
+	void instanceShouldReceiveRequestsOnlyWhileItIsReadyAndResponsive() throws Exception {
 		this.applications.launchOrders("steady");
 		ChildProcess other = this.applications.launchOrders("other", "--warm-up");
 		GossipClusterService cluster = this.caller.getBean(GossipClusterService.class);

@@ -50,7 +50,7 @@ class RotationTests {
 	@ValueSource(
 			strings = { "spring.cloud.service-registry.auto-registration.enabled", "macula.gossip.discovery.register" })
 	@SuppressWarnings("unchecked")
-	void unregisteredInstanceShouldCallServicesButReceiveNoRequests(String property) {
+	void unregisteredInstanceShouldBeAbleToCallServicesWithoutReceivingRequests(String property) {
 		try (ConfigurableApplicationContext laptop = start(Laptop.class, property + "=false")) {
 			Applications.awaitAnswersFrom(caller, "steady");
 			Applications.awaitAnswersFrom(laptop, "steady");
@@ -119,7 +119,7 @@ class RotationTests {
 	}
 
 	@Test
-	void whenHealthGroupDoesNotExistStartUpErrorShouldNameTheProperty() {
+	void startUpErrorShouldNameThePropertyWhenTheHealthGroupDoesNotExist() {
 		assertThatException()
 			.isThrownBy(() -> start(OrdersApplication.class, "macula.gossip.discovery.health-group=redy"))
 			.havingRootCause()

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class WebChildContextTests {
 
 	@Test
-	void whenWebServerRunsInAChildContextOtherNodesShouldDiscoverTheInstance() {
+	void instanceShouldBeDiscoverableWhenItsWebServerRunsInAChildContext() {
 		try (Applications applications = new Applications()) {
 			ApplicationContext caller = applications.start("caller", Plain.class);
 			ConfigurableApplicationContext parent = applications.start("orders", Plain.class,
