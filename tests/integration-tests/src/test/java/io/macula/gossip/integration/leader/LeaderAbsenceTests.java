@@ -57,7 +57,7 @@ class LeaderAbsenceTests {
 	}
 
 	@Test
-	void whenOneInstanceConnectsToTwoEnvironmentsEachEnvironmentShouldKeepItsOwnLeader() {
+	void twoEnvironmentsShouldKeepSeparateLeadersWhenAnInstanceConnectsToBoth() {
 		Leadership staging = start("macula.gossip.environment=staging");
 		Awaitility.await().until(staging::isLeader);
 		Leadership between = start();

@@ -85,27 +85,28 @@ class LeaderDeploymentTests {
 	}
 
 	@Test
-	void whenAJobIsStillRunningOnTheOldLeaderNewLeaderShouldStartOnlyTheOtherJobs() {
+	void newLeaderShouldDelayOnlyTheJobThatThePreviousLeaderStillRuns() {
 		ConfigurableApplicationContext first = start(LongJob.class, "first", "spring.task.scheduling.pool.size=2");
 		Awaitility.await().until(() -> runs.contains("long begins on first"));
 		awaitFollower(start(LongJob.class, "second", "spring.task.scheduling.pool.size=2"));
 		CompletableFuture<Void> closed = CompletableFuture.runAsync(first::close);
-		// The handover must not wait for the long job, so time out before the handover
-		// timeout (20 s)
+		// Wait only 10 s, so that the test fails if the long job delays the handover
+		// until the 20 s handover timeout expires
 		Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> runs.contains("short on second"));
 		assertThat(closed).isNotDone();
 		Awaitility.await().during(Duration.ofSeconds(1)).until(() -> !runs.contains("long begins on second"));
 
 		mayEnd.release();
-		// The job must start as soon as it ends on the old leader, so time out before the
-		// old leader's shutdown timeout (20 s)
+		// The new leader must start the long job as soon as the old leader finishes it.
+		// Wait only 10 s, so that the test fails if the job starts only when the old
+		// leader's 20 s shutdown timeout expires.
 		Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> runs.contains("long begins on second"));
 		assertThat(runs).containsSubsequence("long ends on first", "long begins on second");
 		closed.join();
 	}
 
 	@Test
-	void newLeaderShouldRunASkippedJobOnTheLatestInstanceOfARefreshedBean() {
+	void skippedJobShouldRunOnTheCurrentBeanWhenTheBeanHasBeenRefreshed() {
 		ConfigurableApplicationContext first = start(RefreshedJob.class, "first");
 		Awaitility.await().until(() -> runs.size() == 1);
 		ApplicationContext second = start(RefreshedJob.class, "second");
@@ -150,7 +151,7 @@ class LeaderDeploymentTests {
 	}
 
 	@Test
-	void catchUpOfASkippedJobShouldUseTheSameSpringInfrastructureAsAScheduledRun() {
+	void catchUpRunShouldUseTheApplicationsSchedulingConfiguration() {
 		ApplicationContext context = start(ConfiguredScheduling.class, "only");
 		awaitRuns("async on task-1", "failing on custom-1", "handled broken");
 		assertThat(context.getBean(MeterRegistry.class)

@@ -71,7 +71,7 @@ class LeaderIntegrationTests {
 
 	@Test
 	@Requires(Lan.Possible.class)
-	void whenNetworkIsPartitionedOnlyTheSideThatReachesMinimumNodesShouldHaveALeader() throws Exception {
+	void onlyTheSideWithEnoughNodesShouldHaveALeaderWhenTheNetworkIsPartitioned() throws Exception {
 		try (Lan lan = new Lan(3)) {
 			List<Instance> instances = IntStream.rangeClosed(1, 3)
 				.mapToObj((host) -> this.cluster.launch(lan, host, LEADER, "macula.gossip.leader.minimum-nodes=2"))

@@ -50,7 +50,7 @@ class LeaderJobTests {
 	}
 
 	@Test
-	void newLeaderShouldRunEachJobThatItSkippedAtStartUpExactlyOnce(CapturedOutput output) {
+	void newLeaderShouldRunEachSkippedJobExactlyOnce(CapturedOutput output) {
 		ApplicationContext first = this.cluster.start("orders", Jobs.class, LEADER);
 		awaitRuns(first, "construct", "daily on scheduling-1", "ready", "runner");
 		assertThat(first.getBean(MeterRegistry.class).get("macula.gossip.leader.skipped").functionCounter().count())
@@ -62,7 +62,8 @@ class LeaderJobTests {
 		first.getBean(Leadership.class).yield();
 		awaitRuns(second, "construct", "daily on scheduling-1", "ready", "runner");
 		second.getBean(Leadership.class).yield();
-		// The handover must be prompt, so time out before the handover timeout (20 s)
+		// Wait only 10 s, so that the test fails if leadership moves only when the 20 s
+		// handover timeout expires
 		Awaitility.await().atMost(Duration.ofSeconds(10)).until(first.getBean(Leadership.class)::isLeader);
 		awaitRuns(first, "construct", "daily on scheduling-1", "ready", "runner");
 	}
@@ -80,16 +81,17 @@ class LeaderJobTests {
 	 * other nodes after start-up. It must take over without waiting that long.
 	 */
 	@Test
-	void whenLeaderStopsWhileItsSuccessorIsStillJoiningShouldHandOverLeadershipImmediately() {
+	void joiningInstanceShouldTakeOverImmediatelyWhenTheLeaderStops() {
 		ConfigurableApplicationContext first = this.cluster.start("orders", Jobs.class, LEADER);
 		Awaitility.await().until(first.getBean(Leadership.class)::isLeader);
 		Leadership second = this.cluster.start("orders", Jobs.class, LEADER, "macula.gossip.interval=30s")
 			.getBean(Leadership.class);
-		// The new instance must learn the leader before its next announcement (30 s)
+		// Wait only 10 s, so that the test fails if the second instance learns who leads
+		// only after its next announcement, 30 s later
 		Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> second.getLeader().isPresent());
 		first.close();
-		// The new instance must not wait for the handover timeout (20 s), or until it has
-		// finished looking for other nodes (60 s)
+		// Wait only 10 s, so that the test fails if the second instance waits for the 20
+		// s handover timeout or for its 60 s search for other nodes
 		Awaitility.await().atMost(Duration.ofSeconds(10)).until(second::isLeader);
 	}
 

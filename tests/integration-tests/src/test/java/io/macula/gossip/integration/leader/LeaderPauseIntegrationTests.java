@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for leadership while a process is paused, with default and with raised failure
- * detection timeouts.
+ * Tests for leadership while a process is paused. Some tests increase the failure
+ * detection timeouts, and others use the defaults.
  */
 @Tag("slow")
 @Requires(Unix.class)
@@ -41,7 +41,7 @@ class LeaderPauseIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { LEADER, LEADER + " " + LONG_PROBE_TIMEOUT + " macula.gossip.distribution.tick-time=6s" })
-	void whenAPausedFollowerResumesWithItsLinkClosedShouldNotLead(String settingsOfLeader) {
+	void followerShouldNotLeadWhenItsLinkWasClosedDuringAPause(String settingsOfLeader) {
 		start(settingsOfLeader.split(" "), LEADER, LONG_PROBE_TIMEOUT);
 		this.follower.signal("STOP");
 		this.leader.awaitAnswer("members", 1);
@@ -53,7 +53,7 @@ class LeaderPauseIntegrationTests {
 	}
 
 	@Test
-	void whenAPausedLeaderResumesWithItsLinkClosedShouldStartNoJob() {
+	void oldLeaderShouldStartNoJobWhenItsLinkWasClosedDuringAPause() {
 		start(new String[] { LEADER, LONG_PROBE_TIMEOUT }, LEADER);
 		this.leader.signal("STOP");
 		this.follower.awaitAnswer("leader", this.follower.name());
@@ -67,7 +67,7 @@ class LeaderPauseIntegrationTests {
 	}
 
 	@Test
-	void whenAPausedLeaderResumesWithItsLinkOpenShouldStayLeader() {
+	void leaderShouldKeepLeadingWhenItsLinkStayedOpenDuringAPause() {
 		start(new String[] { LEADER, LONG_PROBE_TIMEOUT }, LEADER, LONG_PROBE_TIMEOUT);
 		this.leader.signal("STOP");
 		Awaitility.await().during(Duration.ofSeconds(7)).until(() -> this.follower.ask("members").equals("2"));
@@ -78,7 +78,7 @@ class LeaderPauseIntegrationTests {
 	}
 
 	@Test
-	void whenALeaderPausesBeforeDetectingAFrozenFollowerShouldStayLeader() {
+	void leaderShouldKeepLeadingWhenItPausesBeforeDetectingAFrozenFollower() {
 		start(new String[] { LEADER }, LEADER);
 		this.follower.signal("STOP");
 		Awaitility.await()
@@ -100,7 +100,7 @@ class LeaderPauseIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	@Timeout(1200)
-	void whenAFollowerStopsWhileTheLeaderIsPausedLeadershipShouldNotChange(boolean traffic)
+	void pausedLeaderShouldKeepLeadingWhenAFollowerStopsGracefully(boolean traffic)
 			throws InterruptedException {
 		this.leader = this.cluster.launch(LEADER, LONG_PROBE_TIMEOUT);
 		this.leader.awaitAnswer("leader", this.leader.name());

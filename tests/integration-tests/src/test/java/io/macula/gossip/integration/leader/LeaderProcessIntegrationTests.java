@@ -32,8 +32,8 @@ class LeaderProcessIntegrationTests {
 			Instance second = cluster.launch(LEADER);
 			second.awaitAnswer("leader", first.name());
 			first.writeLine(command);
-			// Time out before 20 s, which is how long the shutdown would take if it
-			// waited for the thread that called System.exit
+			// Wait only 15 s. The shutdown would take 20 s if it waited for the thread
+			// that called System.exit.
 			Awaitility.await().atMost(Duration.ofSeconds(15)).until(() -> !first.isAlive());
 			second.awaitAnswer("leader", second.name());
 			assertThat(first.log()).contains("has left").doesNotContain("has not returned");
@@ -41,7 +41,7 @@ class LeaderProcessIntegrationTests {
 	}
 
 	@Test
-	void followerShouldSkipItsNodeDownListenerAndWarnIfTheLeaderRestartsWithTheSameName() throws Exception {
+	void whenLeaderRestartsWithTheSameNameShouldWarnAboutTheSkippedNodeDownListener() throws Exception {
 		String[] settings = { LEADER, "macula.gossip.leader.minimum-nodes=2",
 				"macula.gossip.node-name=orders-0@127.0.0.1" };
 		try (Cluster cluster = new Cluster()) {
@@ -50,8 +50,8 @@ class LeaderProcessIntegrationTests {
 			Instance second = cluster.launch(Arrays.copyOf(settings, 2));
 			second.awaitAnswer("members", 2);
 			second.awaitAnswer("leader", first.name());
-			// On its own, the second instance does not reach minimum-nodes and cannot
-			// lead. It must therefore defer the call to its NodeDownEvent listener.
+			// The second instance cannot lead alone, because minimum-nodes is 2. It must
+			// therefore defer the call to its leader-only NodeDownEvent listener.
 			first.kill();
 			second.awaitAnswer("leader", "none");
 			cluster.launch(settings).awaitAnswer("members", 2);

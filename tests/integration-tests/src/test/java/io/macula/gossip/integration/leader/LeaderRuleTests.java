@@ -90,7 +90,7 @@ class LeaderRuleTests {
 	}
 
 	@Test
-	void whenLeaderIsLostDuringACommandLineRunnerNewLeaderShouldRunAllRunnersInOrder() {
+	void newLeaderShouldRunAllCommandLineRunnersWhenThePreviousLeaderIsLostMidway() {
 		ApplicationContext first = start(Runners.class, "old");
 		ApplicationContext second = start(Runners.class, "blocked");
 		start(Runners.class, "new");
@@ -101,12 +101,12 @@ class LeaderRuleTests {
 	}
 
 	@Test
-	void whenOldLeaderIsStillExecutingACommandLineRunnerNewLeaderShouldWaitForThatRunner() {
+	void newLeaderShouldDelayACommandLineRunnerWhileThePreviousLeaderStillRunsIt() {
 		ApplicationContext first = start(Runners.class, "blocked");
 		start(Runners.class, "new");
 		first.getBean(Leadership.class).yield();
-		// The new leader must start its first runner without waiting for the handover
-		// timeout (20 s)
+		// Wait only 10 s, so that the test fails if the new leader starts its first
+		// runner only when the 20 s handover timeout expires
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.during(Duration.ofMillis(500))
@@ -133,7 +133,7 @@ class LeaderRuleTests {
 	}
 
 	@Test
-	void closingTheContextShouldWaitForAReactiveJobStartedOnTheSameThread() {
+	void closeShouldWaitForAReactiveJobThatTheClosingThreadStarted() {
 		ConfigurableApplicationContext context = start(Reactive.class, "only");
 		CompletableFuture<Long> job = context.getBean(Reactive.class).run().toFuture();
 		context.close();
@@ -169,8 +169,9 @@ class LeaderRuleTests {
 		first.getBean(Leadership.class).yield();
 		Awaitility.await().during(Duration.ofMillis(2500)).until(() -> !second.isLeader());
 		release.complete(null);
-		// The handover must finish as soon as the listener returns, so time out before
-		// the handover timeout (20 s)
+		// The handover must finish as soon as the listener returns. Wait only 10 s, so
+		// that the test fails if leadership moves only when the 20 s handover timeout
+		// expires.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.untilAsserted(() -> assertThat(output.getOut()).containsPattern("WARN.*were missed"));

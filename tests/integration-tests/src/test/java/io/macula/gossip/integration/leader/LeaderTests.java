@@ -46,7 +46,7 @@ class LeaderTests {
 	}
 
 	@Test
-	void whenLeaderYieldsOrStopsBeingReadyShouldHandOverLeadership() {
+	void leaderShouldHandOverWhenItYieldsOrStopsBeingReady() {
 		// The first two instances must not become the leader of "orders": the first has
 		// leadership disabled, and the second belongs to a different application
 		this.cluster.start("orders", Application.class);
@@ -74,7 +74,7 @@ class LeaderTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "macula.gossip.leader.enabled=false", "macula.gossip.enabled=false" })
-	void whenLeaderOnlyIsUsedWithLeadershipDisabledShouldFailAtStartUp(String property) {
+	void startUpShouldFailWhenLeaderOnlyIsUsedWithLeadershipDisabled(String property) {
 		runner(Job.class).withPropertyValues(property)
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
@@ -85,14 +85,14 @@ class LeaderTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { PrivateJob.class, JobWithResult.class })
-	void whenALeaderOnlyMethodIsPrivateOrReturnsAPrimitiveShouldFailAtStartUp(Class<?> job) {
+	void startUpShouldFailWhenALeaderOnlyMethodIsPrivateOrReturnsAPrimitive(Class<?> job) {
 		runner(job).run((context) -> assertThat(context).getFailure()
 			.rootCause()
 			.hasMessageContainingAll("@LeaderOnly", job.getSimpleName()));
 	}
 
 	@Test
-	void whenMinimumNodesIsNotPositiveShouldFailAtStartUp() {
+	void startUpShouldFailWhenMinimumNodesIsNotPositive() {
 		runner(Job.class).withPropertyValues("macula.gossip.leader.minimum-nodes=0")
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()

@@ -53,7 +53,7 @@ class LostLinkIntegrationTests {
 	@ParameterizedTest
 	@CsvSource({ "2,off,false", "2,off,true", "2,preferred,false", "2,preferred,true", "3,off,false", "3,off,true",
 			"3,preferred,false", "3,preferred,true" })
-	void whenTheLeadersLinksAreResetLeadershipShouldNotChange(int size, String encryption, boolean seeds) {
+	void leaderShouldKeepLeadingWhenItsLinksAreReset(int size, String encryption, boolean seeds) {
 		if (seeds) {
 			this.lan.run("no-multicast", "all");
 		}
@@ -61,8 +61,8 @@ class LostLinkIntegrationTests {
 				"macula.gossip.peers=" + (seeds ? "10.77.0.1,10.77.0.2" : ""));
 		Instance leader = instances.get(0);
 		List<Instance> followers = instances.subList(1, size);
-		// A configured peer that starts slowly causes a warning. Count the warnings so
-		// far, so that only new warnings fail the test.
+		// An instance logs a warning if a node in its peer list starts slowly. Count the
+		// warnings so far, so that only new warnings fail the test.
 		List<Long> warnings = countWarnings(instances);
 		awaitPortOfLeader(instances.get(size - 1));
 		for (int round = 1; round <= ROUNDS; round++) {
@@ -130,7 +130,7 @@ class LostLinkIntegrationTests {
 	}
 
 	@Test
-	void whenTcpToTheLeaderIsDroppedFollowerShouldTakeOverAfterATimeout() {
+	void followerShouldTakeOverAfterATimeoutWhenAFirewallDropsTcpPackets() {
 		Instance follower = start(2, DEBUG).get(1);
 		awaitPortOfLeader(follower);
 		this.lan.run("no-tcp");
@@ -168,8 +168,8 @@ class LostLinkIntegrationTests {
 		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> first.log().contains(warning));
 		assertThat(first.ask("warnings")).contains(warning, "TCP port 9200", "macula.gossip.distribution.port");
 		assertThat(first.ask("health")).contains("status=UP");
-		// Restore only the first host's firewall. The nodes can then link, because it is
-		// enough for one node to accept connections.
+		// Remove both firewalls, and then enable the first host's firewall again. The
+		// nodes can now link, because the second node accepts connections.
 		this.lan.run("heal");
 		this.lan.run("firewall", 1, "45892", "22");
 		first.awaitAnswer("members", 2);
@@ -178,7 +178,7 @@ class LostLinkIntegrationTests {
 	}
 
 	@Test
-	void whenAnInstanceStopsDuringASecretRotationShouldNotWarnOfADifferentSecret() throws Exception {
+	void gracefulShutdownShouldCauseNoSecretWarningDuringASecretRotation() throws Exception {
 		Instance third = this.cluster.launch(this.lan, 1);
 		Instance rotating = this.cluster.launch(this.lan, 2, "macula.gossip.accepted-secrets=the next long secret");
 		Instance stopping = this.cluster.launch(this.lan, 3);

@@ -39,7 +39,8 @@ import org.springframework.context.event.EventListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the manual's two ways to run Quartz on several instances.
+ * Tests the two documented ways to run Quartz on several instances: with a clustered job
+ * store and with an in-memory job store.
  */
 class QuartzRecipeTests {
 
@@ -51,7 +52,8 @@ class QuartzRecipeTests {
 	private static final AtomicInteger manualRuns = new AtomicInteger();
 
 	/**
-	 * Simulates the application's database table of schedules.
+	 * Whether the job is paused. A real application would store this flag in its
+	 * database.
 	 */
 	private static final AtomicBoolean paused = new AtomicBoolean();
 
@@ -104,7 +106,8 @@ class QuartzRecipeTests {
 					"spring.quartz.job-store-type=jdbc",
 					"spring.quartz.properties.org.quartz.jobStore.isClustered=true",
 					"spring.quartz.properties.org.quartz.scheduler.instanceId=AUTO",
-					// The default generator would look up this machine's host name
+					// Quartz's default instance ID generator would look up this machine's
+					// host name
 					"spring.quartz.properties.org.quartz.scheduler.instanceIdGenerator.class="
 							+ RandomId.class.getName())
 			.getBean(Scheduler.class);
