@@ -22,7 +22,7 @@ class InterfaceSettingsIntegrationTests {
 	@CsvSource({ "none, 10.78, false, '', true", "eth0, '', false, '', true", "none, 10.77, false, '', false",
 			"none, 192.168, false, '', false", "none, 10.78, false, eth0, false", "none, 10.78, true, '', false",
 			"eth0, 10.77, true, '', true" })
-	void whenSpringCloudInetUtilsPrefersADifferentInterfaceThanGossipShouldWarnOnce(String ignored, String preferred,
+	void nodeShouldWarnOnceWhenSpringCloudPrefersADifferentNetworkInterface(String ignored, String preferred,
 			boolean siteLocal, String interfaces, boolean warns) {
 		try (Lan lan = new Lan(1); Cluster cluster = new Cluster()) {
 			lan.run("plug", 1, 2);
@@ -40,7 +40,7 @@ class InterfaceSettingsIntegrationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "ttl=0, ttl=1", "interfaces=lo, peers=10.77.0.1" })
-	void zeroTtlOrLoopbackInterfaceShouldNotPreventAnotherHostFromJoining(String here, String there) {
+	void remoteHostShouldStillJoinWhenMulticastIsLimitedToTheLocalHost(String here, String there) {
 		try (Lan lan = new Lan(2); Cluster cluster = new Cluster()) {
 			cluster.launch(lan, 2, "macula.gossip." + there);
 			cluster.launch(lan, 1, "macula.gossip." + here).awaitAnswer("members", 2);

@@ -49,7 +49,7 @@ class SeedReplacementIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2 })
-	void whenOneOfTwoSeedNodesIsReplacedClusterShouldKeepASingleLeader(int replaced) throws Exception {
+	void clusterShouldKeepASingleLeaderWhenOneOfTwoSeedNodesIsReplaced(int replaced) throws Exception {
 		this.lan.run("no-multicast", "all");
 		Instance leader = launch(3, 1, 2);
 		List<Instance> seeds = List.of(launch(1, 1, 2), launch(2, 1, 2));
@@ -70,8 +70,8 @@ class SeedReplacementIntegrationTests {
 		Instance seed = launch(1, 1);
 		Instance survivor = launch(2, 1);
 		survivor.awaitAnswer("members", 2);
-		// A node that has not reached its seed yet delays the election, so wait for a
-		// stable leader
+		// A node delays the election until it has reached its seed node. Wait until the
+		// surviving node has had a leader for 4 s.
 		Awaitility.await().during(Duration.ofSeconds(4)).until(() -> !survivor.ask("leader").equals("none"));
 		seed.terminate();
 		survivor.awaitAnswer("leader", survivor.name());
@@ -99,7 +99,11 @@ class SeedReplacementIntegrationTests {
 	}
 
 	/**
-	 * Write the hosts file of one host, which maps the seeds' names to the given hosts.
+	 * Write the file with which a host resolves the names {@code seed-1} and {@code
+	 * seed-2}.
+	 * @param host the number of the host that uses the file
+	 * @param seeds the numbers of the hosts that the names resolve to, in order
+	 * @return the path of the file
 	 */
 	private Path resolve(int host, int... seeds) throws IOException {
 		return Files.write(this.hostsFiles.resolve("hosts-" + host),

@@ -62,14 +62,14 @@ class SilentPeerTests {
 	}
 
 	@Test
-	void whenNoPeerRespondsShouldNotLeadUntilTheInstancesFindEachOther(CapturedOutput output) {
+	void instanceShouldNotLeadUntilAPeerResponds(CapturedOutput output) {
 		List<Leadership> instances = List.of(start(this.first, LEADER).getBean(Leadership.class),
 				start(this.second, LEADER).getBean(Leadership.class));
 		Awaitility.await()
 			.during(Duration.ofSeconds(3))
 			.until(() -> instances.stream().noneMatch(Leadership::isLeader));
 		setPeers(this.first, this.second);
-		// Time out before 60 s, after which an instance would lead even if no peer had
+		// Wait only 10 s, because after 60 s an instance leads even if no peer has
 		// responded
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
@@ -80,7 +80,7 @@ class SilentPeerTests {
 	@Test
 	void whenPeerListContainsTheInstanceItselfShouldLeadWithoutWaitingForOtherPeers() {
 		setPeers(this.first, this.second);
-		// Time out before 60 s, after which an instance would lead even if no peer had
+		// Wait only 10 s, because after 60 s an instance leads even if no peer has
 		// responded
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
@@ -125,7 +125,7 @@ class SilentPeerTests {
 	}
 
 	@Test
-	void whenAPeerJoinsLateShouldDeliverEventsPublishedBeforeItJoined(CapturedOutput output) {
+	void lateNodeShouldReceiveEarlierEventsWhenNoPeerHadRespondedBefore(CapturedOutput output) {
 		start(this.first).getBean(ClusterEventPublisher.class).publish(new Ping(1)).join();
 		ApplicationContext late = start(this.second);
 		setPeers(this.first, this.second);
