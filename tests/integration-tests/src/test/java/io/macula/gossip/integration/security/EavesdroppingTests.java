@@ -91,8 +91,7 @@ class EavesdroppingTests {
 		List<Byte> firstBytes = new CopyOnWriteArrayList<>();
 		this.tamper = (bytes) -> {
 			firstBytes.add(bytes[0]);
-			// Imitate the refusal of a node that supports only Erlang's unencrypted
-			// handshake
+			// Reject the connection in the same way as a node that does not support TLS
 			return new byte[] { 0, 12, 's', 'n', 'o', 't', '_', 'a', 'l', 'l', 'o', 'w', 'e', 'd' };
 		};
 		GossipClusterService first = this.cluster.startUnconnected("orders", Application.class, behindAProxy())

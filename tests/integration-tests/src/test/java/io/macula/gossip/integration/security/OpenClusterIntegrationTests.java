@@ -20,7 +20,7 @@ class OpenClusterIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenANodeOnAnotherMachineCrashesShouldClearCachesOnlyIfThatNodeWasTrusted(boolean trusted) throws Exception {
+	void crashOfARemoteNodeShouldClearCachesOnlyIfThatNodeWasTrusted(boolean trusted) throws Exception {
 		List<String> properties = List.of("macula.gossip.cache.names=prices",
 				"macula.gossip.trust-open-cluster=" + trusted);
 		try (Lan lan = new Lan(2);
