@@ -72,7 +72,7 @@ class ShopTests {
 
 	@ParameterizedTest
 	@CsvSource({ "suspend,true", "suspend,false", "mono,true", "mono,false" })
-	void reactiveTransactionShouldAlwaysEvictButPublishItsEventOnlyOnCommit(String style, boolean commit) {
+	void reactiveTransactionShouldPublishItsEventOnlyOnCommitButEvictEvenOnRollback(String style, boolean commit) {
 		assertThat(get(this.there, "/prices/apple")).isEqualTo("0");
 		CompletableFuture<HttpResponse<String>> change = request(this.here, "POST", "/" + style + "/apple/7");
 		Awaitility.await().until(() -> controller(this.here).getWritten().get() == 1);
@@ -117,7 +117,7 @@ class ShopTests {
 	}
 
 	@Test
-	void whenAKeyIsADataClassShouldEvictOnlyItsEntry(CapturedOutput output) {
+	void evictionShouldRemoveOnlyTheMatchingEntryWhenTheKeyIsADataClass(CapturedOutput output) {
 		List<Object> keys = List.of(new PriceKey("apple", Currency.EUR, true),
 				new PriceKey("apple", Currency.USD, true), new PriceKey("apple", Currency.EUR, false),
 				new RecordKey("apple"), new RecordKey("pear"), new kotlin.Pair<>("apple", 1));
@@ -153,8 +153,8 @@ class ShopTests {
 		Awaitility.await().until(() -> jobs.getTicks().get() > 2);
 		(suspendEndsLast ? jobs.getMonoMayEnd() : jobs.getSuspendMayEnd()).complete(true);
 		this.here.getBean(Leadership.class).yield();
-		// Wait less than 20 s. After that time, the next leader would start the
-		// unfinished job anyway.
+		// Wait only 10 s, because after 20 s the new leader starts a job even if the
+		// previous leader is still running it
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.during(Duration.ofSeconds(1))
