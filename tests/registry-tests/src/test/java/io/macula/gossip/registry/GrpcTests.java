@@ -75,7 +75,7 @@ class GrpcTests {
 	}
 
 	@Test
-	void whenServersAreReplacedUnderLoadEveryCallShouldSucceed() {
+	void everyCallShouldSucceedWhenServersAreReplacedUnderLoad() {
 		List<ConfigurableApplicationContext> old = List.of(server("old-0"), server("old-1"));
 		Client client = this.instances.start("caller", Client.class, NO_WEB).getBean(Client.class);
 		awaitLabels(client, "old-0", "old-1");
@@ -131,8 +131,8 @@ class GrpcTests {
 				.filter((line) -> line.contains("Failed to resolve name"))
 				.map((line) -> OffsetDateTime.parse(line.split(" ")[0]))
 				.toList(), (times) -> times.size() >= 5);
-		// gRPC logs two warnings at once, then backs off for at least 0.8, 1.3 and 2 s. A
-		// slow machine only lengthens the gaps.
+		// gRPC logs the first two warnings together. It waits at least 0.8 s, 1.3 s and 2
+		// s before the next three warnings. A slow machine only lengthens these delays.
 		assertThat(Duration.between(warnings.get(0), warnings.get(4))).isGreaterThan(Duration.ofSeconds(2));
 		awaitLabels(caller.getBean(Client.class),
 				"UNAVAILABLE: The cluster has no ready instance of 'orders' with a gRPC server");
@@ -149,7 +149,7 @@ class GrpcTests {
 	}
 
 	@Test
-	void eachContextInAJvmShouldResolveTargetsInItsOwnClusterEvenAfterARestart() {
+	void clientShouldResolveTargetsInItsOwnClusterWhenTwoClustersShareAJvm() {
 		server("here");
 		try (LoopbackApplications others = new LoopbackApplications()) {
 			others.start("orders", Server.class, NO_WEB, "label=there");
@@ -165,7 +165,7 @@ class GrpcTests {
 	}
 
 	@Test
-	void whenTheOnlyServerRestartsShouldKeepTheChannelsServiceConfig() {
+	void channelShouldKeepItsServiceConfigWhenTheOnlyServerRestarts() {
 		ConfigurableApplicationContext old = server("old");
 		ConfigurableApplicationContext caller = this.instances.start("caller", Client.class, NO_WEB);
 		Awaitility.await().until(() -> !caller.getBean(GossipClusterService.class).isJoining());
@@ -219,7 +219,7 @@ class GrpcTests {
 	}
 
 	@Test
-	void whenTheTargetUriHasTwoSlashesShouldFailAndSuggestThreeSlashes() {
+	void errorShouldSuggestThreeSlashesWhenTheTargetUriHasOnlyTwo() {
 		GrpcChannelFactory channels = this.instances.start("caller", Client.class, NO_WEB)
 			.getBean(GrpcChannelFactory.class);
 		assertThatIllegalArgumentException().isThrownBy(() -> channels.createChannel("gossip://orders"))
@@ -238,8 +238,8 @@ class GrpcTests {
 	}
 
 	private static void awaitLabels(Client client, String... labels) {
-		// Keep the timeout short. Otherwise gRPC would resolve the name again by itself,
-		// and hide that the resolver missed an update.
+		// Wait only 10 s. During a longer wait, gRPC would repeat the look-up by itself,
+		// and the test would pass even if the resolver had missed an update.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.pollInterval(Duration.ofMillis(100))

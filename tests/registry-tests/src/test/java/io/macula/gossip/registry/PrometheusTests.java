@@ -46,7 +46,7 @@ class PrometheusTests {
 	}
 
 	@Test
-	void whenInstancesJoinAndStopShouldScrapeOnlyRunningInstances(@TempDir Path directory) throws IOException {
+	void prometheusShouldScrapeOnlyRunningInstances(@TempDir Path directory) throws IOException {
 		ApplicationContext first = start("macula.gossip.metadata[odd.key-é]=\"x\"",
 				"macula.gossip.metadata.token=hush");
 		ApplicationContext second = start("macula.gossip.discovery.register=false");
