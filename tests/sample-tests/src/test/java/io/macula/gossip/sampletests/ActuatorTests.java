@@ -71,14 +71,14 @@ class ActuatorTests {
 	}
 
 	@Test
-	void whenNoOtherNodeIsConnectedHealthShouldBeUp() {
+	void healthShouldBeUpWhenNoOtherNodeIsConnected() {
 		JsonContent json = get("/actuator/health");
 		assertThat(json).extractingPath("$.components.gossip.status").isEqualTo("UP");
 		assertThat(json).extractingPath("$.components.gossip.details.connected").isEqualTo(0);
 	}
 
 	@Test
-	void whenNodeIsStoppedLivenessShouldStayUp() {
+	void livenessShouldStayUpWhenTheNodeIsStopped() {
 		this.service.stop();
 		try {
 			assertThat(get("/actuator/health/liveness")).extractingPath("$.status").isEqualTo("UP");
@@ -96,7 +96,7 @@ class ActuatorTests {
 	}
 
 	@Test
-	void whenInHeartbeatModeShouldServeTheMembers() {
+	void membersEndpointShouldNameTheLocalNodeInHeartbeatMode() {
 		assertThat(get("/cluster/members")).extractingPath("$.self").isEqualTo("sample@127.0.0.1");
 	}
 

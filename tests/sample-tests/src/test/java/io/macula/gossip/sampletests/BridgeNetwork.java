@@ -47,8 +47,8 @@ public final class BridgeNetwork implements AutoCloseable {
 	}
 
 	/**
-	 * Return an address that differs from the given address and ends in 200 or 201. It is
-	 * free, because Docker assigns low addresses first.
+	 * Return a free address that ends in 200 or 201 and differs from the given address.
+	 * Such addresses are free because Docker assigns low addresses first.
 	 */
 	public String unusedAddress(String used) {
 		String prefix = this.subnet.replaceFirst("\\d+/\\d+$", "");

@@ -111,7 +111,7 @@ public final class Browser implements AutoCloseable {
 	}
 
 	/**
-	 * Press Tab until an element has the focus.
+	 * Press Tab until the element that matches the CSS selector has the focus.
 	 */
 	public void tabTo(String selector) {
 		for (int i = 0; i < 30; i++) {

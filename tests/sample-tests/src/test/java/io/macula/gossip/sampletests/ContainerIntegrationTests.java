@@ -135,7 +135,7 @@ class ContainerIntegrationTests {
 	}
 
 	@Test
-	void whenContainerIsDisconnectedBothSidesShouldReportEachOtherAsDownUntilItReconnects() {
+	void disconnectedContainerShouldBeReportedAsDownUntilItReconnects() {
 		SampleContainer lost = this.cluster.get(2);
 		String name = lost.nodeName();
 		String address = this.network.addressOf(lost);
@@ -210,7 +210,7 @@ class ContainerIntegrationTests {
 	}
 
 	/**
-	 * Wait until all other containers have logged the line.
+	 * Wait until every container except the given container has logged the line.
 	 */
 	private void awaitSeen(SampleContainer by, String line) {
 		this.cluster.await(() -> this.cluster.others(by).stream().allMatch((other) -> other.seen().contains(line)));

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests containers that are on two networks and lose one of them.
+ * Tests containers that are connected to two networks and are then disconnected from one
+ * network.
  */
 @Requires(Docker.Available.class)
 @Timeout(120)

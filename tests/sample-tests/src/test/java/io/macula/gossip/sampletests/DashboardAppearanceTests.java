@@ -126,7 +126,7 @@ class DashboardAppearanceTests {
 	}
 
 	/**
-	 * Recompress the browser's PNG at the highest level.
+	 * Re-encode a PNG screenshot with maximum compression.
 	 */
 	private static byte[] compress(byte[] png) throws IOException {
 		ImageWriter writer = ImageIO.getImageWritersByFormatName("png").next();

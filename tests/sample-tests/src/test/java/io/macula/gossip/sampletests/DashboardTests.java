@@ -80,7 +80,7 @@ class DashboardTests {
 	}
 
 	@Test
-	void whenAPodStopsGracefullyShouldListItAsDepartedRatherThanMissing() {
+	void dashboardShouldListAPodAsDepartedWhenItStopsGracefully() {
 		open(this.nodes.start("page", 0));
 		String name = "orders@127.0.0.1";
 		ConfigurableApplicationContext pod = this.nodes.startNamed(name, 0, "--spring.main.cloud-platform=kubernetes",

@@ -14,9 +14,9 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.images.builder.ImageFromDockerfile;
 
 /**
- * The Docker client and the sample's image, which is built once from its Dockerfile.
- * {@code GOSSIP_TEST_BASE_IMAGE} selects another base image. A local image is not pulled
- * again.
+ * Provides the Docker client and the sample application's image. The image is built once
+ * from the sample's Dockerfile. The environment variable {@code GOSSIP_TEST_BASE_IMAGE}
+ * overrides the base image, which is pulled only if it is not available locally.
  */
 public final class Docker {
 

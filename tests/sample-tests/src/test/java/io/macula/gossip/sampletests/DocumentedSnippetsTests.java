@@ -25,8 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compiles the documentation's Java snippets, wrapping methods in a class and statements
- * in a method. {@link GuideTests} covers the complete files.
+ * Compiles the documentation's Java snippets. A snippet that is only a method or a
+ * statement is wrapped in a class first. {@link GuideTests} covers the snippets that are
+ * complete files.
  */
 class DocumentedSnippetsTests {
 

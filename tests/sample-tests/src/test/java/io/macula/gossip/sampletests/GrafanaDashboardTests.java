@@ -129,7 +129,7 @@ class GrafanaDashboardTests {
 	}
 
 	@Test
-	void whenQueryUsesUnknownMeterOrLabelShouldReportIt() {
+	void queryCheckShouldReportUnknownMetersAndLabels() {
 		assertThat(problems("macula_gossip_peers")).containsExactly("no macula_gossip_peers");
 		assertThat(problems("macula_gossip_links{state=\"up\"}")).containsExactly("no label state");
 		assertThat(problems("macula_gossip_nodes{state=~\"connected|gone\"}")).containsExactly("no state gone");

@@ -35,7 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Extracts the application from the guide, compiles it with its test, and runs it.
+ * Extracts the example application and its test from the guide, compiles both, and runs
+ * the application.
  */
 @Tag("once")
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -75,8 +76,8 @@ class GuideTests {
 	}
 
 	/**
-	 * The container tests run only the sample's Docker files. The guide's files must
-	 * therefore match them, apart from the application name.
+	 * The container tests use the sample's Docker files, not the guide's. The guide's
+	 * files must therefore match the sample's files, apart from the application name.
 	 */
 	@Test
 	void dockerFilesInTheGuideShouldMatchTheSampleApplication() throws IOException {
@@ -139,8 +140,8 @@ class GuideTests {
 			.collect(Collectors.joining(File.pathSeparator));
 		command.set(command.indexOf("-cp") + 1, classPath);
 		ProcessBuilder builder = new ProcessBuilder(command);
-		// Spring binds this variable in every profile, so the unsecured node must not
-		// inherit it
+		// Remove any inherited secret. Spring reads this variable in every profile, so it
+		// would also apply to the node that must run without a secret.
 		builder.environment().remove("MACULA_GOSSIP_SECRET");
 		if (command.contains("--spring.profiles.active=secured")) {
 			builder.environment().put("MACULA_GOSSIP_SECRET", SECRET);
@@ -149,7 +150,8 @@ class GuideTests {
 	}
 
 	/**
-	 * Return this class path without the sample and its tests.
+	 * Return the entries of this JVM's class path, except those inside this module's
+	 * directory.
 	 */
 	private static Stream<String> libraries() {
 		Path sample = Path.of("").toAbsolutePath();

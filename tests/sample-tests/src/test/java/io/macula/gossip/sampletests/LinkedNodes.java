@@ -35,9 +35,9 @@ public final class LinkedNodes implements AutoCloseable {
 
 	/**
 	 * Start a node.
-	 * @param name the part of its name before the host
-	 * @param webPort the HTTP port, or 0 for a free one
-	 * @param arguments further arguments
+	 * @param name the part of the node name before the {@code @}
+	 * @param webPort the HTTP port, or 0 for a free port
+	 * @param arguments additional command-line arguments, as {@code --name=value}
 	 */
 	public ConfigurableApplicationContext start(String name, int webPort, String... arguments) {
 		return startNamed(name + "@127.0.0.1", webPort, arguments);
@@ -45,9 +45,9 @@ public final class LinkedNodes implements AutoCloseable {
 
 	/**
 	 * Start a node.
-	 * @param name its whole name
-	 * @param webPort the HTTP port, or 0 for a free one
-	 * @param arguments further arguments
+	 * @param name the full node name, as {@code name@host}
+	 * @param webPort the HTTP port, or 0 for a free port
+	 * @param arguments additional command-line arguments, as {@code --name=value}
 	 */
 	public ConfigurableApplicationContext startNamed(String name, int webPort, String... arguments) {
 		List<String> all = new ArrayList<>(arguments(name));

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the endpoint, health and events agree across several processes.
+ * Runs several processes of the sample application. Tests that the Actuator endpoint, the
+ * health status and the logged events of each process reflect the current membership.
  */
 @Timeout(240)
 @Requires(Unix.class)

@@ -83,7 +83,7 @@ final class MulticastFilter implements AutoCloseable {
 				}
 			}
 			catch (ChildProcess.NotStartedException ex) {
-				// nft is not installed, which the message below reports
+				// The nft command is not installed. The return value below reports this.
 			}
 			return Optional.of("root, and nft on Docker's host: apt-get install nftables");
 		}

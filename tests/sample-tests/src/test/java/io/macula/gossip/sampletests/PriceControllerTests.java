@@ -23,7 +23,7 @@ class PriceControllerTests {
 	}
 
 	@Test
-	void whenOneInstanceEvictsThePriceTheOtherInstanceShouldReloadIt() {
+	void instanceShouldReloadThePriceWhenAnotherInstanceEvictsIt() {
 		ConfigurableApplicationContext first = this.nodes.start("first", 0);
 		ConfigurableApplicationContext second = this.nodes.start("second", 0);
 		Awaitility.await().until(() -> !LinkedNodes.service(first).getConnected().isEmpty());

@@ -19,8 +19,8 @@ import org.testcontainers.lifecycle.Startables;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The containers of one test. As a JUnit extension, prints their logs when the test
- * fails.
+ * The containers of one test. This class is also a JUnit extension that prints the
+ * container logs when the test fails.
  */
 public final class SampleCluster implements AfterTestExecutionCallback {
 
@@ -83,9 +83,10 @@ public final class SampleCluster implements AfterTestExecutionCallback {
 	}
 
 	/**
-	 * Wait for one announcement interval without membership events. Then check that no
-	 * event was lost or duplicated: each node's events alternate between up and down, and
-	 * its last event matches the state in the Actuator endpoint.
+	 * Check that no container logs a membership event for one announcement interval. Then
+	 * check that no event was lost or duplicated. The events about each node must
+	 * alternate between up and down. The last event must match the node's state in the
+	 * Actuator endpoint.
 	 */
 	public void settle() {
 		List<Integer> counts = counts();

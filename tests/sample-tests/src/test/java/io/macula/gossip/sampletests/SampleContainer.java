@@ -18,8 +18,8 @@ import org.testcontainers.containers.output.OutputFrame;
 import org.testcontainers.containers.wait.strategy.Wait;
 
 /**
- * The sample in a container. Its endpoints are queried from inside the container, so that
- * they are available without a network.
+ * A container that runs the sample application. HTTP requests are sent from inside the
+ * container, so they work even when the container is disconnected from its network.
  */
 public final class SampleContainer extends GenericContainer<SampleContainer> {
 
@@ -124,7 +124,8 @@ public final class SampleContainer extends GenericContainer<SampleContainer> {
 	}
 
 	/**
-	 * Return the host's interface index for this container's bridge port.
+	 * Return the index of the Docker host's network interface that connects this
+	 * container to the bridge.
 	 */
 	public String bridgePort() {
 		return bash("read -r port </sys/class/net/eth0/iflink; echo -n $port");
