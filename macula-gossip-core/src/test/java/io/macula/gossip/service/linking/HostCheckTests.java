@@ -53,7 +53,7 @@ class HostCheckTests {
 	}
 
 	@Test
-	void whenLookUpsOfOneHostHangShouldNotDelayOtherHosts() throws Exception {
+	void hangingLookUpsForOneHostShouldNotDelayLookUpsForOtherHosts() throws Exception {
 		for (int i = 0; i < MANY; i++) {
 			check("slow-" + i, "10.0.0.66", false);
 		}

@@ -44,7 +44,7 @@ class MetadataExchangeTests {
 	}
 
 	@Test
-	void newlyLinkedNodeShouldGetCachedMetadataFirstAndAnyChangesLater() {
+	void newlyLinkedNodeShouldReceiveCachedMetadataBeforeUpdatedMetadata() {
 		this.exchange.prepare();
 		run();
 		this.exchange.sendInitial(A);
@@ -59,7 +59,7 @@ class MetadataExchangeTests {
 	}
 
 	@Test
-	void whenSupplierHasNotBeenCalledYetShouldWaitForItsMetadataBeforeSending() {
+	void initialMetadataShouldNotBeSentUntilTheSupplierHasProvidedIt() {
 		this.exchange.sendInitial(A);
 		this.exchange.sendInitial(B);
 		assertThat(this.sent).isEmpty();
@@ -69,7 +69,7 @@ class MetadataExchangeTests {
 	}
 
 	@Test
-	void whenSendIsRequestedShouldSendEvenUnchangedMetadata() {
+	void sendShouldResendMetadataEvenIfItIsUnchanged() {
 		this.exchange.send(List.of(A));
 		run();
 		this.exchange.send(List.of(A));
@@ -78,7 +78,7 @@ class MetadataExchangeTests {
 	}
 
 	@Test
-	void whenSupplierFailsShouldSendApplicationNameAndPreviousValues() {
+	void whenMetadataSupplierThrowsShouldSendThePreviousMetadata() {
 		this.metadata = () -> {
 			throw new IllegalStateException("for the test");
 		};

@@ -50,7 +50,7 @@ class PeerExchangeSimulationTests {
 				boolean shared = pair.get(0).neighbours().stream().anyMatch(pair.get(1)::isLinkedWith);
 				cluster.run(SETTLE_INTERVALS);
 				assertThat(!shared || pair.get(0).isLinkedWith(pair.get(1)))
-					.as("nodes %s link again after the outage if they have a common neighbour", pair)
+					.as("the two nodes %s link again after the outage if both are linked to the same third node", pair)
 					.isTrue();
 			}
 		});
@@ -112,8 +112,8 @@ class PeerExchangeSimulationTests {
 	}
 
 	/**
-	 * Count the nodes that are reachable from a node over the usable links, including
-	 * that node.
+	 * Count {@code start} and the nodes that it can reach over links that {@code usable}
+	 * accepts.
 	 */
 	private static int reachable(Node start, BiPredicate<Node, Node> usable) {
 		Set<Node> found = new HashSet<>(Set.of(start));

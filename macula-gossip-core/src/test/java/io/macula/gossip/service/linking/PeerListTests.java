@@ -31,7 +31,7 @@ class PeerListTests {
 	}
 
 	@Test
-	void listOfThousandsOfMembersShouldFitWithinTheLowestConfigurableMessageSizeLimit() {
+	void listOfThousandsOfMembersShouldFitInOneMessage() {
 		PeerList list = new PeerList(null, 1, IntStream.range(0, 4096).mapToObj(PeerListTests::member).toList());
 		assertThat(TermEncoder.encode(list.toTerm()).length).isBetween(32 * 1024, 60 * 1024);
 	}

@@ -77,7 +77,7 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void whenDigestsDifferShouldRequestListsFromDifferentNodesEachRound() throws Exception {
+	void peerListRequestsShouldGoToDifferentNodesInEachRound() throws Exception {
 		receiveFromAll(new PeerSummary(7, 1).appendTo(EMPTY));
 		then(this.node).should(times(3)).send(any(), any(), eq(PeerSummary.REQUEST));
 		this.exchange.review(List.of(), 0);
@@ -113,7 +113,7 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void whenDisconnectedMemberIsReachableByMulticastShouldNotifyOnlyTwoNodes() throws Exception {
+	void onlyTwoNodesShouldBeNotifiedWhenADisconnectedMemberIsReachableByMulticast() throws Exception {
 		agreeOnAll();
 		this.learned.multicastReceived(this.links.get(9).node(), System.nanoTime());
 		this.exchange.down(this.links.get(9).node(), NodeDownReason.LINK_CLOSED);
@@ -139,7 +139,7 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void whenNewNodeFindsAllMembersByItselfShouldNotBroadcastTheMembershipChange() throws Exception {
+	void membershipChangeShouldNotBeBroadcastWhenANewNodeAlreadyKnowsAllMembers() throws Exception {
 		agreeOn(9);
 		receive(9, new PeerSummary(7, 1).appendTo(EMPTY));
 		this.exchange.review(members(10), 0);
@@ -149,7 +149,7 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void allNodesShouldBeNotifiedOnceIfANewNodeDoesNotFindThemByItself() throws Exception {
+	void membershipChangeShouldBeBroadcastOnceWhenANewNodeDoesNotFindAllMembers() throws Exception {
 		agreeOn(9);
 		receive(9, new PeerSummary(7, 1).appendTo(EMPTY));
 		this.exchange.review(members(10), 0);
@@ -159,7 +159,7 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void whenNewNodeDoesNotTakePartInPeerExchangeShouldNotifyAllNodesImmediately() throws Exception {
+	void membershipChangeShouldBeBroadcastImmediatelyWhenANewNodeDoesNotUsePeerExchange() throws Exception {
 		agreeOn(9);
 		this.exchange.review(members(10), 0);
 		assertThat(notifiedNodes()).hasSize(10).doesNotHaveDuplicates();

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for where {@link PendingChallenges} sends a challenge, and with which keys.
+ * Tests for {@link PendingChallenges}. They check the destination of each challenge and
+ * the key that signs it.
  */
 @Timeout(30)
 class PendingChallengesTests extends ChallengesFixture {
@@ -114,7 +115,7 @@ class PendingChallengesTests extends ChallengesFixture {
 	}
 
 	@Test
-	void whenOneSourceAnnouncesManyNamesShouldRateLimitChallengesToIt() throws Exception {
+	void challengesToAHostShouldBeRateLimitedWhenItAnnouncesManyNodeNames() throws Exception {
 		InetSocketAddress announcing = announce();
 		PendingChallenges challenges = challengesWithTestClock(KEYS, Duration.ofMinutes(1));
 		for (int i = 0; i < 2 * ChallengeSender.DIRECT_PER_SECOND_AND_HOST; i++) {

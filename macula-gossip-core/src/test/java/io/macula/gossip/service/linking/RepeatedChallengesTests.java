@@ -28,8 +28,8 @@ import static org.mockito.Mockito.verifyNoInteractions;
 
 /**
  * Tests that {@link PendingChallenges} retries challenges only as fast as the receiving
- * thread can read the responses. The tests start no threads: they run the timer's tasks
- * and the receiving thread's retry step themselves.
+ * thread can read the responses. The tests start no threads. Instead, each test calls the
+ * code that the timer and the receiving thread would run.
  */
 class RepeatedChallengesTests {
 
@@ -75,7 +75,7 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void challengesShouldNotBeRetriedOrTimeOutWhileTheReceivingThreadIsStalled() {
+	void challengesShouldStayPendingWhileTheReceivingThreadIsStalled() {
 		challengeNodes(39);
 		for (int i = 0; i < 5; i++) {
 			advance(ATTEMPT_TIMEOUT);
@@ -155,7 +155,7 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void whenChallengeHasExpiredShouldTimeOutWithoutARetry() {
+	void expiredChallengeShouldTimeOutWithoutARetry() {
 		challengeNodes(1);
 		advance(LIFETIME);
 		roundsWhileWoken();

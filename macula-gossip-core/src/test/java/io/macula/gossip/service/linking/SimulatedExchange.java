@@ -31,8 +31,8 @@ import io.macula.gossip.transport.Transport;
 
 /**
  * A simulated cluster without multicast, whose nodes run the real {@link PeerExchange} in
- * simulated time. A node links with each of its learned peers, unless the network path
- * between them is cut.
+ * simulated time. A node links with every node that it learns about, unless the network
+ * path between the two nodes is cut.
  */
 final class SimulatedExchange {
 
@@ -73,8 +73,8 @@ final class SimulatedExchange {
 	}
 
 	/**
-	 * Start a node and link it to a random existing node, from which it learns the other
-	 * members.
+	 * Start a new node and link it to a random existing node. The new node learns about
+	 * the other members through that link.
 	 */
 	Node join() {
 		Node node = new Node(NodeName.of("n" + this.random.nextLong(Long.MAX_VALUE) + "@host"));
@@ -162,7 +162,7 @@ final class SimulatedExchange {
 		private final NodeName name;
 
 		/**
-		 * Undelivered messages, by the linked node that sent them.
+		 * Messages that are waiting for delivery to this node, keyed by sender.
 		 */
 		private final Map<Node, Deque<Term>> inboxes = new LinkedHashMap<>();
 

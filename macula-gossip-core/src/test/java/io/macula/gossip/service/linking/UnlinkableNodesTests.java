@@ -60,7 +60,7 @@ class UnlinkableNodesTests {
 	}
 
 	@Test
-	void whenNodeHasBeenUnlinkableForTwentySecondsShouldLogTheNextFailedAttemptImmediately() {
+	void linkFailureShouldBeLoggedImmediatelyWhenTheNodeHasBeenUnlinkableForTwentySeconds() {
 		advance(25, "timed out", true);
 		then(this.logger).shouldHaveNoInteractions();
 		this.nodes.failed(NODE, ConnectFailure.of("timed out"));
