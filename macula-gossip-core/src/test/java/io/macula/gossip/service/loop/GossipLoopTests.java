@@ -54,7 +54,7 @@ class GossipLoopTests {
 	}
 
 	@Test
-	void announceAtOnceShouldNotWaitForTheScheduledAnnouncement() {
+	void explicitlyRequestedAnnouncementShouldBeSentImmediately() {
 		this.loop.announceAtOnce();
 		verify(this.owner, timeout(LIMIT_MILLIS)).announce();
 	}
