@@ -28,14 +28,14 @@ class PeerAddressTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", " ", "a b", "10.0.0.300", "10.0.0", "1", "db.example:", "db.example:x", ":45892",
 			"[10.0.0.7]:1", "[fd00::7", "fd00::7::8", "-db", "http://db" })
-	void whenTextIsInvalidShouldRefuseItWithoutALookUp(String text) {
+	void invalidAddressShouldBeRejectedWithoutADnsLookUp(String text) {
 		assertThatExceptionOfType(GossipConfigurationException.class).isThrownBy(() -> PeerAddress.parse(text, 45892))
 			.withMessageStartingWith("peers: '" + text + "' is not a valid peer: not a host name");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "db.example:0", "10.0.0.7:65536", "[fd00::7]:99999" })
-	void whenPortIsOutOfRangeShouldFail(String text) {
+	void addressShouldBeRejectedWhenItsPortIsOutOfRange(String text) {
 		assertThatExceptionOfType(GossipConfigurationException.class).isThrownBy(() -> PeerAddress.parse(text, 45892))
 			.withMessageContaining("UDP port");
 	}

@@ -21,7 +21,7 @@ class PeerSourceTests extends AbstractPeersTests {
 	private final Peers peers = create(10, "gossip", "10.0.0.9:7");
 
 	@Test
-	void whenSourceDropsAPeerShouldStopAnnouncingToIt() {
+	void peerShouldReceiveNoAnnouncementsWhenTheSourceNoLongerListsIt() {
 		List<String> supplied = new ArrayList<>(List.of("10.0.0.1", "10.0.0.2:7"));
 		Peers sourced = create(10, () -> supplied);
 		sourced.refresh();
@@ -58,7 +58,7 @@ class PeerSourceTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenSourceThrowsAnErrorShouldReportIt() {
+	void errorThrownByThePeerSourceShouldBeReported() {
 		Peers sourced = create(10, () -> {
 			throw new NoClassDefFoundError("com/cloud/Api");
 		});

@@ -24,7 +24,7 @@ class PeersTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void callbackShouldRunOnlyTheFirstTimeAPeerNameResolves() {
+	void resolutionCallbackShouldRunOnlyTheFirstTimeThatAHostNameResolves() {
 		this.peers.refresh();
 		int before = this.resolved.get();
 		this.names.put("gossip", List.of("10.0.0.1"));
@@ -64,7 +64,7 @@ class PeersTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void errorForAnUnresolvedKubernetesServiceShouldSuggestCheckingNamespaceAndSelector() {
+	void errorShouldSuggestLikelyCausesWhenAKubernetesServiceNameDoesNotResolve() {
 		this.peers.setLocalNode((peer) -> false, true);
 		this.peers.refresh();
 		assertThat(this.peers.list().get(0).lastError()).contains("namespace", "selector").doesNotContain("hosts file");
@@ -75,7 +75,7 @@ class PeersTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void errorForServiceWithoutPodsShouldNotBlameTheLabelSelector() {
+	void errorShouldNotMentionTheSelectorWhenAKubernetesServiceLosesItsPods() {
 		this.peers.setLocalNode((peer) -> false, true);
 		this.names.put("gossip", List.of("10.0.0.1"));
 		this.peers.refresh();

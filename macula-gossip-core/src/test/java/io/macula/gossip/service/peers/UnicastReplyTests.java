@@ -18,7 +18,7 @@ class UnicastReplyTests extends AbstractPeersTests {
 	private final Peers peers = create(10, "gossip", "10.0.0.9:7");
 
 	@Test
-	void whenUnicastAnnouncementsArriveShouldReplyOnceToTheirSender() {
+	void severalUnicastAnnouncementsFromOneSenderShouldGetASingleReply() {
 		this.peers.unicastReceived(node(50000), at("10.0.0.3", 50000), 0);
 		this.peers.unicastReceived(node(50000), at("10.0.0.3", 50000), 1);
 		assertThat(this.peers.targets(0)).contains(at("10.0.0.3", 50000));
@@ -79,8 +79,9 @@ class UnicastReplyTests extends AbstractPeersTests {
 	}
 
 	/**
-	 * Deliver the datagrams that one node sends to the other node in one interval, and
-	 * return how many there were. Each node listens on port 7 and sends from port 9.
+	 * Deliver one interval's datagrams from the node {@code from} to the node {@code to},
+	 * and return the number of datagrams. Each node listens on port 7 and sends from port
+	 * 9.
 	 */
 	private static int exchange(Peers from, String source, Peers to, String host, long now) {
 		from.refresh();
@@ -98,7 +99,7 @@ class UnicastReplyTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenNodeLosesTheSharedUdpPortShouldSendRepliesToItDirectly() {
+	void whenTwoNodesShareAPeerAddressShouldReplyToTheUnreachableNodeDirectly() {
 		this.peers.refresh();
 		this.peers.answered(node(50000), at("10.0.0.9", 50000), 0);
 		this.peers.answered(node(50001), at("10.0.0.9", 50001), SECOND);
@@ -106,7 +107,7 @@ class UnicastReplyTests extends AbstractPeersTests {
 		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));
 		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 9 * SECOND);
 		assertThat(this.peers.targets(0))
-			.as("direct replies stop once only one node on the peer's host is still sending")
+			.as("direct replies stop when the peer address is no longer shared by two nodes")
 			.containsExactly(at("10.0.0.9", 7));
 	}
 
