@@ -120,7 +120,7 @@ class AnnouncementReceiverTests {
 	}
 
 	@Test
-	void whenAnotherNodeAnnouncesTheLocalNodeNameShouldOnlyRecordAConflict() {
+	void whenAnotherNodeUsesTheLocalNodeNameShouldRecordAConflict() {
 		receive(this.format.announcement(SELF), Origin.OTHER);
 		receive(this.format.leave(SELF, System.currentTimeMillis()), Origin.OTHER);
 		assertThat(count(AnnouncementResult.CONFLICT)).isEqualTo(2);

@@ -29,14 +29,14 @@ class DefaultNodeNamesTests {
 	}
 
 	@Test
-	void hostNetworkContainersWithPidOneShouldGetDifferentNames() {
+	void containersOnTheHostNetworkShouldGetDifferentNamesWhenTheirPidIsOne() {
 		assertThat(DefaultNodeNames.base("orders", 1)).matches("orders-[0-9a-f]{5}")
 			.isNotEqualTo(DefaultNodeNames.base("orders", 1));
 	}
 
 	@Test
 	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows allows no colon in the target of a symbolic link")
-	void hostNetworkContainersWithAnyPidShouldGetDifferentNames(@TempDir Path directory) throws Exception {
+	void containersOnTheHostNetworkShouldGetDifferentNamesWhenTheyHaveTheSamePid(@TempDir Path directory) throws Exception {
 		Path container = Files.createSymbolicLink(directory.resolve("container"), Path.of("pid:[4026532281]"));
 		Path machine = Files.createSymbolicLink(directory.resolve("machine"), Path.of("pid:[4026531836]"));
 		assertThat(DefaultNodeNames.base("orders", 7, container)).matches("orders-[0-9a-f]{5}")

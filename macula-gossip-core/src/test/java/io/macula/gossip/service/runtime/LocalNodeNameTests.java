@@ -52,7 +52,7 @@ class LocalNodeNameTests {
 	}
 
 	@Test
-	void whenAddressIsStillAssignedShouldKeepName() {
+	void nodeShouldKeepItsNameWhileItsIpAddressIsStillAssigned() {
 		acquireName(ETH0);
 		assertThat(outdated(0, ETH0)).isFalse();
 		assertThat(outdated(100, ETH1, ETH0)).isFalse();
@@ -112,7 +112,7 @@ class LocalNodeNameTests {
 	}
 
 	@Test
-	void whenNameIsReleasedShouldBeAvailableToAnotherNode() {
+	void releasedNameShouldBeAvailableToAnotherNode() {
 		NodeName first = acquireName(ETH0);
 		LocalNodeName other = new LocalNodeName(TestSettings.of("230.1.1.251", null));
 		assertThat(other.acquire(network(Set.of(), ETH0))).isNotEqualTo(first);

@@ -42,7 +42,7 @@ class ReceivingThreadTests {
 	}
 
 	@Test
-	void whenHandlingADatagramThrowsShouldReportItAndContinue() throws Exception {
+	void threadShouldReportTheErrorAndKeepReceivingWhenHandlingADatagramFails() throws Exception {
 		Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
 		RuntimeException exception = new IllegalStateException("a fault in a handler");
 		Error error = new StackOverflowError();
@@ -97,7 +97,7 @@ class ReceivingThreadTests {
 	}
 
 	@Test
-	void whenOneSocketFailsShouldReportItAndKeepReceiving() throws Exception {
+	void threadShouldReportTheErrorAndKeepReceivingWhenOneSocketFails() throws Exception {
 		IOException failure = new IOException("one socket of several");
 		given(this.channel.receive(any(), any(), any())).willAnswer((invocation) -> {
 			LockSupport.parkNanos(ROUND.toNanos());
