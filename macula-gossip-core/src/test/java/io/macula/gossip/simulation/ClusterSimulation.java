@@ -45,8 +45,8 @@ public final class ClusterSimulation {
 	private final Watcher watcher;
 
 	/**
-	 * Ring buffer of datagrams in flight, indexed by arrival time in milliseconds. Each
-	 * slot holds pairs of sender and receiver.
+	 * Ring buffer of datagrams in flight, indexed by arrival time in milliseconds. A slot
+	 * holds two node indexes for each datagram: the sender, then the receiver.
 	 */
 	private final List<IntList> inFlight = new ArrayList<>();
 
@@ -69,7 +69,7 @@ public final class ClusterSimulation {
 	 * @param mode the connection mode
 	 * @param maxNodes the maximum size of each membership table
 	 * @param seed the random seed
-	 * @param watcher receives the up and down events
+	 * @param watcher the listener for the up and down events of all nodes
 	 */
 	public ClusterSimulation(int size, ConnectionMode mode, int maxNodes, long seed, Watcher watcher) {
 		SplittableRandom random = new SplittableRandom(seed);
@@ -104,7 +104,7 @@ public final class ClusterSimulation {
 
 	/**
 	 * Run the simulation until the given time.
-	 * @param millis the time since the start
+	 * @param millis the time at which to stop, in milliseconds since the simulation began
 	 */
 	public void runUntil(int millis) {
 		while (this.timeline.now() < millis) {
@@ -120,7 +120,7 @@ public final class ClusterSimulation {
 
 	/**
 	 * Run the simulation for the given duration.
-	 * @param millis the duration
+	 * @param millis the duration in milliseconds
 	 */
 	public void run(int millis) {
 		runUntil(now() + millis);
@@ -136,15 +136,16 @@ public final class ClusterSimulation {
 
 	/**
 	 * Kill a node's process. Its host stays reachable and refuses connections.
-	 * @param node the node
+	 * @param node the index of the node
 	 */
 	public void kill(int node) {
 		end(node, false);
 	}
 
 	/**
-	 * Make a node's host unreachable without closing its links, as in a power failure.
-	 * @param node the node
+	 * Simulate a power failure on a node's host. The host becomes unreachable, and the
+	 * node's links are not closed.
+	 * @param node the index of the node
 	 */
 	public void vanish(int node) {
 		end(node, true);
@@ -152,7 +153,7 @@ public final class ClusterSimulation {
 
 	/**
 	 * Stop a node gracefully, with a leave message.
-	 * @param node the node
+	 * @param node the index of the node
 	 */
 	public void leave(int node) {
 		if (this.nodes.get(node).isRunning()) {
@@ -163,7 +164,7 @@ public final class ClusterSimulation {
 
 	/**
 	 * Restart a stopped node under the same name.
-	 * @param node the node
+	 * @param node the index of the node
 	 */
 	public void restart(int node) {
 		if (!this.nodes.get(node).isRunning()) {
@@ -173,8 +174,8 @@ public final class ClusterSimulation {
 
 	/**
 	 * Pause a node's process.
-	 * @param node the node
-	 * @param millis the duration of the pause
+	 * @param node the index of the node
+	 * @param millis the length of the pause in milliseconds
 	 */
 	public void pause(int node, int millis) {
 		SimulatedNode paused = this.nodes.get(node);
@@ -184,8 +185,8 @@ public final class ClusterSimulation {
 
 	/**
 	 * Deliver an announcement for a node that does not exist.
-	 * @param node the receiving node
-	 * @param number determines the fake name and address
+	 * @param node the index of the node that receives the announcement
+	 * @param number the number from which the fake name and address are derived
 	 */
 	public void deliverFakeAnnouncement(int node, int number) {
 		SimulatedNode receiver = this.nodes.get(node);
@@ -194,7 +195,7 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Return the number of peers that each running node considers up.
+	 * Return the number of remote nodes that each running node considers up.
 	 * @return one count per running node
 	 */
 	public IntStream view() {
@@ -202,7 +203,8 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Return whether each running node sees all running peers, and no other node, as up.
+	 * Return whether every running node considers exactly the other running nodes to be
+	 * up.
 	 * @return whether membership has converged
 	 */
 	public boolean hasConverged() {
@@ -224,8 +226,9 @@ public final class ClusterSimulation {
 	}
 
 	/**
-	 * Count the events that were out of sequence: an up event for a node that was already
-	 * up, or a down or metadata event for one that was not up.
+	 * Count the events that were out of sequence. An up event is out of sequence if its
+	 * node was already up. A down or metadata event is out of sequence if its node was
+	 * not up.
 	 * @return the count, which should be 0
 	 */
 	public int alternationErrors() {
@@ -303,11 +306,12 @@ public final class ClusterSimulation {
 	public interface Watcher {
 
 		/**
-		 * Called when a node reports a peer as up or down.
-		 * @param at the time in milliseconds
-		 * @param observer the reporting node
-		 * @param subject the peer
-		 * @param reason why the peer is down, or {@code null} if it is up
+		 * Called when a node reports a remote node as up or down.
+		 * @param at the simulated time in milliseconds
+		 * @param observer the index of the reporting node
+		 * @param subject the index of the remote node
+		 * @param reason the reason why the remote node is down, or {@code null} if it is
+		 * up
 		 */
 		void onEvent(int at, int observer, int subject, @Nullable NodeDownReason reason);
 

@@ -25,7 +25,7 @@ class ClusterSimulationTests {
 	private static final int NODES = 1000;
 
 	@Test
-	void thousandNodesShouldConvergeDespiteLossDelayDuplicationAndReordering() {
+	void thousandNodesShouldConvergeOnAnUnreliableNetwork() {
 		ClusterSimulation cluster = new ClusterSimulation(NODES, ConnectionMode.HEARTBEAT, Seed.of(getClass()));
 
 		cluster.network().delay(1, 80);
@@ -33,12 +33,12 @@ class ClusterSimulationTests {
 		cluster.network().loss(0.10);
 		cluster.runUntil(3_000);
 		assertThat(cluster.view().average().orElseThrow())
-			.as("average number of peers that a node sees as up after three seconds")
+			.as("average number of remote nodes that a node sees as up after three seconds")
 			.isGreaterThan(0.99 * (NODES - 1));
 
 		cluster.network().loss(0);
 		cluster.runUntil(7_000);
-		assertThat(cluster.view()).as("every node sees all peers as up once packet loss ends")
+		assertThat(cluster.view()).as("every node sees all other nodes as up once packet loss ends")
 			.allMatch((seen) -> seen == NODES - 1);
 		assertThat(cluster.nodes().stream().mapToInt(SimulatedNode::announcements).max().orElseThrow())
 			.as("highest number of announcements that one node sent in seven seconds")
@@ -63,7 +63,7 @@ class ClusterSimulationTests {
 		cluster.network().delay(1, 80);
 		cluster.network().loss(0.10);
 		cluster.runUntil(10_000);
-		assertThat(cluster.view()).as("every node is linked to all 99 peers").allMatch((seen) -> seen == 99);
+		assertThat(cluster.view()).as("every node is linked to the other 99 nodes").allMatch((seen) -> seen == 99);
 		assertThat(cluster.areLinksConsistent()).isTrue();
 		assertThat(cluster.alternationErrors()).isZero();
 	}

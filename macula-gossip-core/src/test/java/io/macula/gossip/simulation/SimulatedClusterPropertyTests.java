@@ -77,9 +77,9 @@ class SimulatedClusterPropertyTests {
 	}
 
 	/**
-	 * A peer may detect a crash only after the crashed node has restarted. This test
-	 * therefore accepts a down event for a running node if the peer's last up event for
-	 * that node came before the restart.
+	 * An observing node may detect a crash only after the crashed node has restarted. The
+	 * observer then reports a running node as down. This test accepts such a report if
+	 * the observer has not yet seen the restarted node as up.
 	 */
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)
 	void whenFewPacketsAreLostShouldMarkNoLiveNodeDown(@ForAll long seed) {
@@ -111,7 +111,7 @@ class SimulatedClusterPropertyTests {
 	}
 
 	/**
-	 * At this loss rate, probes over the TCP link are sometimes answered too late. The
+	 * With 20% packet loss, probes over the TCP link are sometimes answered too late. The
 	 * nodes stay up only because a suspected node is also probed by UDP.
 	 */
 	@Property(tries = 8, shrinking = ShrinkingMode.OFF)
@@ -128,7 +128,7 @@ class SimulatedClusterPropertyTests {
 	 * none. The scenario comes from the paper on the Rapid membership protocol.
 	 */
 	@Property(tries = 6, shrinking = ShrinkingMode.OFF)
-	void whenNodeLosesAllIncomingPacketsShouldMarkNoHealthyNodeDown(@ForAll long seed, @ForAll ConnectionMode mode) {
+	void healthyNodesShouldStayUpWhenOtherNodesLoseAllIncomingPackets(@ForAll long seed, @ForAll ConnectionMode mode) {
 		ClusterSimulation cluster = partlyHealthyCluster(seed, mode, (subject) -> subject >= FAULTY_NODES);
 		for (int loss = 1; cluster.now() < 100_000; loss = 1 - loss) {
 			for (int node = 0; node < FAULTY_NODES; node++) {
@@ -221,14 +221,14 @@ class SimulatedClusterPropertyTests {
 	}
 
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)
-	void whenSuspectedNodeAnnouncesShouldClearSuspicion(@ForAll long seed, @ForAll ConnectionMode mode) {
+	void nodeShouldNoLongerBeSuspectedWhenItsAnnouncementArrives(@ForAll long seed, @ForAll ConnectionMode mode) {
 		ClusterSimulation cluster = convergedCluster(seed, mode);
 		Chaos chaos = new Chaos(cluster, seed);
 		int paused = chaos.randomNode();
 		cluster.network().delay(1, 10);
 		cluster.run(INTERVAL + MAX_DELAY);
-		// Pause the node long enough for its peers to suspect it, but not long enough for
-		// them to mark it down
+		// Pause the node long enough for the other nodes to suspect it, but not long
+		// enough for them to mark it down
 		int pause = new SplittableRandom(seed).nextInt(3170, 3250);
 		cluster.pause(paused, pause);
 		cluster.run(pause - 1);
@@ -239,8 +239,9 @@ class SimulatedClusterPropertyTests {
 	}
 
 	/**
-	 * Create a cluster in which the nodes selected by {@code mustStay} must stay up. The
-	 * test fails if a healthy node reports one of those nodes as down.
+	 * Create a cluster whose first {@link #FAULTY_NODES} nodes are meant to suffer
+	 * faults. The remaining nodes are healthy. The test fails if a healthy node reports a
+	 * down event for a node whose index matches {@code mustStay}.
 	 */
 	private static ClusterSimulation partlyHealthyCluster(long seed, ConnectionMode mode, IntPredicate mustStay) {
 		ClusterSimulation cluster = new ClusterSimulation(20, mode, 20, seed,

@@ -27,8 +27,8 @@ final class SimulatedDial {
 	boolean responseSent;
 
 	/**
-	 * Whether this attempt was abandoned because the peer dialled at the same time and
-	 * the peer's attempt won.
+	 * Whether this attempt was abandoned in favour of a simultaneous attempt by the
+	 * remote node.
 	 */
 	boolean yielded;
 

@@ -15,7 +15,7 @@ final class SimulatedLink {
 	private boolean acceptorOpen = true;
 
 	/**
-	 * Whether the dialer has completed the handshake.
+	 * Whether the dialling node has completed the handshake.
 	 */
 	private boolean handshakeComplete;
 

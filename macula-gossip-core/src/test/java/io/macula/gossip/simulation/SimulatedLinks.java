@@ -8,12 +8,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates TCP connections and the link handshake. Lost packets are retransmitted after
- * 0.2 s, 0.4 s and so on. A host whose process has ended resets connections, and an
+ * 0.2 s, 0.4 s and so on. A host resets connections if its node process has ended. An
  * unreachable host does not respond.
  * <p>
  * If two nodes dial each other at the same time, the node with the higher index wins. An
- * established link is replaced only after a probe on it goes unanswered. As in a cluster
- * without a secret or cookie, no UDP challenge is sent before dialling.
+ * established link is replaced only after a probe on it goes unanswered. Nodes send no
+ * UDP challenge before they dial, which matches a real cluster that has no secret or
+ * cookie.
  */
 final class SimulatedLinks {
 
@@ -22,8 +23,8 @@ final class SimulatedLinks {
 	private static final int CONNECT_TIMEOUT = 5_000;
 
 	/**
-	 * How long a pending handshake can block a handshake in the opposite direction
-	 * between the same two nodes, in milliseconds.
+	 * Maximum time, in milliseconds, for which a node's outgoing handshake waits for an
+	 * incoming handshake from the same remote node.
 	 */
 	private static final int HANDSHAKE_WAIT = 1_000;
 
@@ -70,8 +71,8 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * Start the handshake by sending the dialling node's name. If a handshake from the
-	 * peer is already in progress, wait for that handshake first.
+	 * Start the handshake by sending the dialling node's name. If the remote node has
+	 * already started its own handshake, wait for that handshake first.
 	 */
 	private void begin(SimulatedDial dial, int until) {
 		SimulatedDial accepting = dial.from.accepting.get(dial.to);
@@ -113,8 +114,8 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * Drop the dials and links of a node whose process is about to end. Peers see the
-	 * links close only if the node's host stays reachable.
+	 * Drop the dials and links of a node whose process is about to end. Remote nodes see
+	 * the links close only if the ending node's host stays reachable.
 	 */
 	void end(SimulatedNode node, boolean withHost) {
 		node.dials.values().forEach((dial) -> dial.over = true);
@@ -190,9 +191,10 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * Send the challenge response that lets the accepting node establish the link. If the
-	 * dialling node has a higher index than its peer, it first waits for any handshake
-	 * that the peer has started.
+	 * Send the challenge response that lets the accepting node establish the link. The
+	 * accepting node may have started its own handshake in the opposite direction. In
+	 * that case the dialling node waits for that handshake first, but only if the
+	 * dialling node has the higher index.
 	 */
 	private void sendResponse(SimulatedNode here, SimulatedDial dial, int until) {
 		SimulatedDial other = dial.from.accepting.get(here.index);
@@ -261,7 +263,8 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * Send a message on a link. The receiving process runs the action on arrival.
+	 * Send a message on a link. When the message arrives, the receiving node runs
+	 * {@code action}.
 	 */
 	private void send(SimulatedLink link, int from, Runnable action) {
 		int to = link.other(from);
@@ -286,7 +289,7 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * Handle a link that the peer has closed.
+	 * Handle a link that the remote node has closed.
 	 */
 	private void ended(SimulatedLink link, int end) {
 		SimulatedNode node = this.nodes.get(end);
@@ -315,8 +318,8 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * A connection attempt from a node that is already linked. The attempt waits while
-	 * the existing link is probed.
+	 * An incoming connection attempt from a remote node to which the accepting node
+	 * already has a link. The attempt waits while the existing link is probed.
 	 */
 	private static final class PendingReplacement {
 

@@ -54,7 +54,7 @@ public final class SimulatedNetwork {
 
 	/**
 	 * Set an additional loss rate for the incoming packets of one node.
-	 * @param node the node
+	 * @param node the index of the node
 	 * @param loss the probability, from 0 to 1
 	 */
 	public void incomingLoss(int node, double loss) {
@@ -71,8 +71,8 @@ public final class SimulatedNetwork {
 
 	/**
 	 * Set the range of packet delays.
-	 * @param min the minimum in milliseconds, at least 1
-	 * @param max the maximum in milliseconds, at most 1000
+	 * @param min the shortest delay in milliseconds, at least 1
+	 * @param max the longest delay in milliseconds, at most 1000
 	 */
 	public void delay(int min, int max) {
 		this.minDelay = min;
@@ -81,8 +81,8 @@ public final class SimulatedNetwork {
 
 	/**
 	 * Drop all packets from one node to another, in that direction only.
-	 * @param from the sender
-	 * @param to the receiver
+	 * @param from the index of the sending node
+	 * @param to the index of the receiving node
 	 */
 	public void cut(int from, int to) {
 		this.cut[from].set(to);
@@ -90,7 +90,7 @@ public final class SimulatedNetwork {
 
 	/**
 	 * Drop all packets between nodes of different groups.
-	 * @param groups the groups
+	 * @param groups the groups, each as a list of node indexes
 	 */
 	public void partition(List<List<Integer>> groups) {
 		for (List<Integer> here : groups) {

@@ -29,7 +29,8 @@ public final class SimulatedNode implements Effect.Executor {
 	private static final int PORT = 45892;
 
 	/**
-	 * Size of the IP and UDP headers and the announcement prefix.
+	 * Combined size in bytes of the IP header, the UDP header and the announcement
+	 * prefix.
 	 */
 	private static final int HEADER_BYTES = 28 + "MACULA_GOSSIP:".length();
 
@@ -43,14 +44,14 @@ public final class SimulatedNode implements Effect.Executor {
 	final int datagramBytes;
 
 	/**
-	 * The links of this process, by peer index.
+	 * The links of this node, keyed by the remote node's index.
 	 */
 	final Map<Integer, SimulatedLink> links = new TreeMap<>();
 
 	final Map<Integer, SimulatedDial> dials = new TreeMap<>();
 
 	/**
-	 * Incoming handshakes in progress, by peer index.
+	 * Incoming handshakes in progress, keyed by the remote node's index.
 	 */
 	final Map<Integer, SimulatedDial> accepting = new TreeMap<>();
 
@@ -181,8 +182,9 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	/**
-	 * Resume the paused process. Either thread of a real node may wake first, so failure
-	 * detection randomly runs before or after the queued input is handled.
+	 * Resume the paused process. A real node detects failures on one thread and handles
+	 * input on another thread, and either thread may wake first. This method therefore
+	 * runs those two steps in random order.
 	 */
 	void resume() {
 		if (!this.paused) {
@@ -199,8 +201,9 @@ public final class SimulatedNode implements Effect.Executor {
 	}
 
 	/**
-	 * Run an action now, or on resume if the process is paused. The action is dropped if
-	 * the process has ended or restarted by then.
+	 * Run an action now. If the process is paused, queue the action until the process
+	 * resumes. The action is dropped if the process ends or restarts before the action
+	 * runs.
 	 */
 	void input(Runnable action) {
 		int targetIncarnation = this.incarnation;

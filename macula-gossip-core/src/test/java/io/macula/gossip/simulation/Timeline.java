@@ -20,7 +20,7 @@ final class Timeline {
 
 	/**
 	 * Schedule an action.
-	 * @param delay the delay in milliseconds, raised to 1 if it is lower
+	 * @param delay the delay in milliseconds; a value below 1 is treated as 1
 	 * @param action the action to run
 	 */
 	void after(int delay, Runnable action) {
@@ -40,8 +40,9 @@ final class Timeline {
 	/**
 	 * A scheduled action.
 	 *
-	 * @param at the due time
-	 * @param number the sequence number, which breaks ties
+	 * @param at the simulated time in milliseconds at which the action is due
+	 * @param number the sequence number, which orders actions that are due at the same
+	 * time
 	 * @param action the action to run
 	 */
 	private record Planned(int at, long number, Runnable action) implements Comparable<Planned> {
