@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import io.macula.gossip.fixture.HostCluster;
 
 /**
- * Records CPU load on Linux, so that tests can distinguish time spent on busy cores from
- * time spent waiting for a timeout.
+ * Records CPU load on Linux. Tests use the load to tell whether an event was late because
+ * the CPU was busy or because a node waited for a timeout.
  */
 final class CpuLoad implements AutoCloseable {
 
@@ -33,7 +33,8 @@ final class CpuLoad implements AutoCloseable {
 	}
 
 	/**
-	 * Return the milliseconds for which the average core was busy between two times.
+	 * Return how many milliseconds the CPU was busy between {@code from} and {@code to},
+	 * averaged over all cores.
 	 */
 	long busyMillis(long from, long to) {
 		sample();

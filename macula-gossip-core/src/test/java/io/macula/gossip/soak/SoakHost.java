@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
 final class SoakHost implements AutoCloseable {
 
 	/**
-	 * Stall time up to this many milliseconds is ignored. A resumed process records the
-	 * end of its pause slightly late, so a deliberate pause would otherwise count as a
-	 * stall in the period that follows it.
+	 * Longest stall that is ignored, in milliseconds. A stall is a period in which the
+	 * process did not run. When a test pauses the process, the process records the end of
+	 * that pause slightly late. Without this threshold, the end of the pause would count
+	 * as a stall during the next fault.
 	 */
 	private static final int MAX_IGNORED_STALL_MILLIS = 100;
 
@@ -68,7 +69,8 @@ final class SoakHost implements AutoCloseable {
 	}
 
 	/**
-	 * Start a new process with the same node names.
+	 * Start a new process that runs this host's nodes. The node names are the same on
+	 * every start.
 	 */
 	void start() {
 		List<String> settings = new ArrayList<>();
@@ -103,7 +105,7 @@ final class SoakHost implements AutoCloseable {
 	}
 
 	/**
-	 * Stop and start the nodes within the process.
+	 * Restart the nodes without restarting their process.
 	 */
 	void restart() {
 		this.process.writeLine("restart");
@@ -125,15 +127,15 @@ final class SoakHost implements AutoCloseable {
 	}
 
 	/**
-	 * Return the time at which the host's last node started, or 0 if a node has not
-	 * started yet.
+	 * Return the time at which all nodes on this host had started, or 0 if any of them
+	 * has not started yet.
 	 */
 	synchronized long readyAt() {
 		return (this.ready == this.names.size()) ? this.readyAt : 0;
 	}
 
 	/**
-	 * Return the peers that a node on this host considers up.
+	 * Return the remote nodes that a node on this host considers up.
 	 */
 	synchronized Set<String> up(String node) {
 		return new TreeSet<>(this.up.getOrDefault(node, Set.of()));
@@ -148,7 +150,8 @@ final class SoakHost implements AutoCloseable {
 
 	/**
 	 * Return the total time for which the process was stalled.
-	 * @param since the start of the period
+	 * @param since the time from which to count, in milliseconds on the machine's
+	 * monotonic clock
 	 * @return the time in milliseconds
 	 */
 	synchronized long stalledMillisSince(long since) {
@@ -213,10 +216,10 @@ final class SoakHost implements AutoCloseable {
 	/**
 	 * An up or down event.
 	 *
-	 * @param at milliseconds of the machine's monotonic clock
+	 * @param at the time of the event, in milliseconds on the machine's monotonic clock
 	 * @param observer the reporting node
 	 * @param subject the node that went up or down
-	 * @param what {@code up}, or {@code down} and the reason
+	 * @param what the text {@code up}, or the text {@code down} followed by the reason
 	 */
 	record Seen(long at, String observer, String subject, String what) {
 

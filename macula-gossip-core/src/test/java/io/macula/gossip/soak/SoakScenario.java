@@ -108,16 +108,17 @@ final class SoakScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Return the number of late events allowed under packet loss. The base of four lets
-	 * two links each be late at both ends. One more is allowed for every thousand events.
+	 * Return the number of late events allowed under packet loss. Four are always
+	 * allowed, which covers two delayed links with one event at each end. One additional
+	 * late event is allowed for every thousand events.
 	 */
 	int maxLateUnderLoss() {
 		return 4 + this.eventsUnderLoss / 1000;
 	}
 
 	/**
-	 * Return the number of events that were late because the observer's or the subject's
-	 * process was stalled.
+	 * Return the number of events that were late because a process was stalled. The
+	 * stalled process ran either the reporting node or the node that went up or down.
 	 */
 	int lateDueToStalls() {
 		return this.lateDueToStalls;
@@ -183,12 +184,14 @@ final class SoakScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until every node has the expected membership, and assert that all events came
-	 * in time. Under packet loss, late events are only counted. Time during which the
-	 * cores were busy is excluded, because it varies with the machine.
+	 * Wait until every node has the expected membership after a change such as a crash,
+	 * and assert that all up and down events came in time. Under packet loss, late events
+	 * are counted but do not fail the assertion. The time limit is extended by the time
+	 * for which the CPU was busy, because that time varies with the machine.
 	 * @param change a description of the change
-	 * @param since the time of the change
-	 * @param within the time limit for each node to report it
+	 * @param since the time of the change, in milliseconds on the machine's monotonic
+	 * clock
+	 * @param within the time limit for each node to report the change
 	 */
 	void settle(String change, long since, Duration within) {
 		awaitExpectedMembership(change, TIMEOUT);
@@ -216,8 +219,9 @@ final class SoakScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Return the extra time allowed for a stalled process: the length of its stalls, plus
-	 * the grace period that it gives its peers after resuming.
+	 * Return the extra time allowed for a node whose process was stalled. The extra time
+	 * is the length of the stalls plus a grace period, during which the resumed node
+	 * marks no remote node down.
 	 */
 	private long stallAllowance(String node, long since) {
 		long millis = this.hosts.get(number(node) - 1).stalledMillisSince(since);
@@ -226,10 +230,11 @@ final class SoakScenario implements AutoCloseable {
 
 	/**
 	 * Return the unexpected down events since the last call, and clear all recorded
-	 * events. A down event is unexpected if {@code mayGoDown} rejects it, or if the node
-	 * has already reported the same peer as down in that period.
-	 * @param mayGoDown tests whether a down event is allowed, given the host numbers of
-	 * the observer and the subject
+	 * events. A down event is unexpected if {@code mayGoDown} rejects it, or if it
+	 * repeats an earlier down event from the same reporting node about the same remote
+	 * node.
+	 * @param mayGoDown a predicate that returns whether a down event is allowed; its
+	 * arguments are the host numbers of the reporting node and of the node that went down
 	 * @return the unexpected down events
 	 */
 	List<SoakHost.Seen> count(BiPredicate<Integer, Integer> mayGoDown) {

@@ -44,8 +44,8 @@ class SoakTests {
 	private static final Duration STARTED = Duration.ofSeconds(1);
 
 	/**
-	 * Time to detect an unresponsive host. Its nodes become suspect after 2.1 intervals,
-	 * and the liveness probe times out after another 1.2.
+	 * Time to detect an unresponsive host. The host's nodes become suspect after 2.1
+	 * announcement intervals. The liveness probe times out 1.2 intervals later.
 	 */
 	private static final Duration UNRESPONSIVE = Duration.ofMillis(4950);
 
@@ -58,8 +58,8 @@ class SoakTests {
 	private static final Duration RESUMED = Duration.ofMillis(2 * 1500);
 
 	/**
-	 * Longest pause that must not cause a down event, in milliseconds. A short pause can
-	 * exceed it if the test is late in resuming the process.
+	 * Longest pause that must not cause a down event, in milliseconds. If the test
+	 * resumes a process late and the pause exceeds this limit, down events are tolerated.
 	 */
 	private static final int MAX_SHORT_PAUSE = 3200;
 
@@ -249,10 +249,10 @@ class SoakTests {
 	}
 
 	/**
-	 * Block one direction between two hosts, with random loss turned off. Random loss
-	 * could drop the packet that closes the link. The peer would then keep receiving
-	 * announcements and would notice the closed link only after the keep-alive timeout
-	 * ({@code tick-time}).
+	 * Drop all packets from one host to another host, in that direction only. Random
+	 * packet loss is turned off, because it could drop the packet with which a node
+	 * closes its link. The node at the other end would still receive announcements, so it
+	 * would notice the closed link only after the keep-alive timeout ({@code tick-time}).
 	 */
 	private void oneWayLoss() {
 		this.scenario.setPacketLoss(false);
