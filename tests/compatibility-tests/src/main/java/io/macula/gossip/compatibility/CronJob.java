@@ -19,8 +19,8 @@ public class CronJob {
 	@LeaderOnly
 	@Scheduled(cron = "${job.cron}")
 	void run() {
-		// The scheduler may call this method slightly early. Adding 20 ms makes it print
-		// the second for which the call was scheduled.
+		// The scheduler may call this method slightly early. Add 20 ms, so that the
+		// printed time is the second for which the call was scheduled.
 		System.out.println("Ran at " + (System.currentTimeMillis() + 20) / 1000);
 	}
 

@@ -1,5 +1,5 @@
 /**
- * An application that runs unchanged on every supported Spring Boot and release of the
- * starter.
+ * An application that runs unchanged with every supported version of Spring Boot and of
+ * the starter.
  */
 package io.macula.gossip.compatibility;
