@@ -53,7 +53,7 @@ class BaselineApiIntegrationTests {
 	}
 
 	@Test
-	void whenAMemberIsRemovedTheApiComparisonShouldReportIt() {
+	void apiComparisonShouldReportARemovedClassMember() {
 		assertThat(report(incompatible(compare(Build.CURRENT, Build.OLDER)))).contains("DEFAULT_PORT");
 	}
 
@@ -69,8 +69,8 @@ class BaselineApiIntegrationTests {
 		// Ignore missing classes, because internal classes extend Spring Boot 4 types
 		// that are not on this class path
 		options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
-		// Making an abstract method a default one is compatible, because existing
-		// implementations already have the method
+		// Turning an abstract method into a default method is compatible, because
+		// existing implementations already have the method
 		options.addOverrideCompatibilityChange(new JarArchiveComparatorOptions.OverrideCompatibilityChange(
 				JApiCompatibilityChangeType.METHOD_ABSTRACT_NOW_DEFAULT, true, true, JApiSemanticVersionLevel.MINOR));
 		return new JarArchiveComparator(options).compare(archives(older), archives(newer))

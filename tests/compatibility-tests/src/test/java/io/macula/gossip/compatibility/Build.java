@@ -20,7 +20,8 @@ import static org.assertj.core.api.Assertions.contentOf;
 record Build(Path directory, String springBoot, boolean encrypts) {
 
 	/**
-	 * The directory into which the scripts in {@code .ci} install; see {@code .ci/paths}.
+	 * The directory in which the {@code .ci} scripts install tools and earlier releases;
+	 * see {@code .ci/paths}.
 	 */
 	static final Path CACHE = Project.ROOT.resolve(".ci/cache");
 
@@ -39,8 +40,8 @@ record Build(Path directory, String springBoot, boolean encrypts) {
 	static final Build BASELINE = RELEASES.get(0);
 
 	/**
-	 * The oldest release whose API is compared. It does not support readiness, cluster
-	 * events, cache eviction or leader election.
+	 * The oldest release that the compatibility tests use. That release does not support
+	 * readiness, cluster events, cache eviction or leader election.
 	 */
 	static final Build OLDER = RELEASES.get(RELEASES.size() - 1);
 
@@ -56,7 +57,7 @@ record Build(Path directory, String springBoot, boolean encrypts) {
 	}
 
 	/**
-	 * Requires the packaged earlier releases.
+	 * A test precondition: {@code .ci/baseline} must have built the earlier releases.
 	 */
 	static final class Baseline implements Need {
 

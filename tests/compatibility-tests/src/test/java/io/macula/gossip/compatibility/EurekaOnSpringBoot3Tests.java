@@ -17,9 +17,10 @@ import org.springframework.context.event.EventListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the starter next to the Eureka client on Spring Boot 3.5, as in the first
- * step of a migration. That version of Spring Cloud passes an
- * {@link InstanceRegisteredEvent} to every listener, whatever its type argument.
+ * Tests an application on Spring Boot 3.5 that uses both the starter and the Eureka
+ * client, as when a migration from Eureka begins. Spring Cloud for Spring Boot 3.5 passes
+ * an {@link InstanceRegisteredEvent} to every listener of that class, even if the
+ * listener declares a different type argument.
  */
 class EurekaOnSpringBoot3Tests {
 

@@ -63,7 +63,7 @@ class MixedClusterIntegrationTests {
 	@MethodSource("olderReleases")
 	@Requires(Build.Baseline.class)
 	@Tag("slow")
-	void remoteCallsShouldWorkBetweenThisReleaseAndOlderOnes(Build release) throws Exception {
+	void remoteCallsShouldWorkBetweenThisReleaseAndOlderReleases(Build release) throws Exception {
 		assertLinksAndCalls(release, true);
 	}
 
@@ -115,8 +115,9 @@ class MixedClusterIntegrationTests {
 	}
 
 	/**
-	 * Each node has its own UDP port, which rules out multicast. The two joining nodes
-	 * can therefore find each other only through their configured peer.
+	 * Two nodes join the cluster with a third node as their configured peer. Each node
+	 * has its own UDP port, so multicast discovery cannot work. The two joining nodes can
+	 * therefore find each other only through the third node.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "true", "false" })
@@ -147,8 +148,8 @@ class MixedClusterIntegrationTests {
 		String[] features = { "--spring.application.name=sample", "--macula.gossip.leader.enabled=true",
 				"--macula.gossip.cache.names=prices" };
 		try (Node baseline = Node.of(Build.OLDER, cluster)) {
-			// Start the old node first. It would then win the election if the newer nodes
-			// wrongly treated it as a candidate.
+			// Start the node of the old release first, so that it would win the election
+			// if the other nodes wrongly treated it as a candidate
 			baseline.awaitStart();
 			try (Node first = Node.onSpringBoot3(cluster, features);
 					Node second = Node.onSpringBoot3(cluster, features)) {

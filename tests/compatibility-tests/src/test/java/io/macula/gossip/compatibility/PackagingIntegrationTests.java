@@ -21,8 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the packaged jars outside an executable Spring Boot jar: the core alone, on
- * the module path, and merged into one directory.
+ * Tests that the packaged jars work outside an executable Spring Boot jar. The tests use
+ * the core jar alone, put the jars on the module path, and merge the jars into one
+ * directory.
  */
 class PackagingIntegrationTests {
 
@@ -75,15 +76,15 @@ class PackagingIntegrationTests {
 	}
 
 	@Test
-	void javaModuleThatRequiresTheLibraryShouldAccessCoreAndAutoconfigureJars() throws Exception {
+	void libraryModuleShouldExposeTheCoreAndAutoconfigureModulesTransitively() throws Exception {
 		Path descriptor = Files.writeString(this.directory.resolve("module-info.java"),
 				"open module app { requires io.macula.gossip; }");
 		String modulePath = jars(BOOT + "|" + LIBRARY);
 		compile(APPLICATION, "-p", modulePath, descriptor.toString());
 		assertStarts("none", "-p", withProgram(modulePath), "--add-modules", "ALL-DEFAULT,ALL-MODULE-PATH", "-m",
 				"app/app.Main");
-		// Maven builds an application's module path from the requires directives, so they
-		// must name both jars
+		// Maven builds an application's module path from 'requires' directives. The
+		// library's module must therefore require the core and autoconfigure modules.
 		assertThat(ModuleFinder.of(files(LIBRARY).toArray(Path[]::new))
 			.find("io.macula.gossip")
 			.orElseThrow()

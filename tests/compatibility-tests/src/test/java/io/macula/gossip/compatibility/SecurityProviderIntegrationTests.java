@@ -59,7 +59,7 @@ class SecurityProviderIntegrationTests {
 	@ParameterizedTest
 	@CsvSource({ "bcprov-jdk18on,SSLv3", "bctls-jdk18on bcprov-jdk18on bcutil-jdk18on,SSLv3", "bc-fips,SSLv3",
 			"'',Ed25519", "'',TLSv1.3" })
-	void whenTheJvmCannotEncryptShouldLinkUnencryptedAndSuggestFixes(String jars, String disabled) throws Exception {
+	void nodeShouldLinkWithoutEncryptionWhenItsJvmCannotEncrypt(String jars, String disabled) throws Exception {
 		try (Node limited = start(jars, disabled)) {
 			limited.awaitLinkWith(ordinary);
 			assertThat(limited.<Boolean>read(CLUSTER, "$.members[0].encrypted")).isFalse();
@@ -81,7 +81,7 @@ class SecurityProviderIntegrationTests {
 	}
 
 	@Test
-	void whenEncryptionIsRequiredButUnavailableShouldStayUnlinkedAndReportHealthDown() throws Exception {
+	void healthShouldBeDownWhenEncryptionIsRequiredButUnavailable() throws Exception {
 		try (Node node = start("", "TLSv1.3", "-Dmacula.gossip.distribution.encryption=required",
 				"-Dmanagement.endpoint.health.status.http-mapping.down=200")) {
 			node.awaitStart();
@@ -107,8 +107,8 @@ class SecurityProviderIntegrationTests {
 	}
 
 	/**
-	 * Start a node that prefers the security providers in the given jars to those of the
-	 * JDK.
+	 * Start a node in which the security providers from the given jars take precedence
+	 * over the JDK's providers.
 	 */
 	private Node start(String jars, String disabledAlgorithm, String... options) throws IOException {
 		List<String> providers = Stream

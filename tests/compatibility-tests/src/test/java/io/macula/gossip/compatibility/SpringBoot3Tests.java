@@ -53,7 +53,7 @@ class SpringBoot3Tests {
 	}
 
 	@Test
-	void whenMinimumNodesAreConnectedHealthShouldBeUp(@Autowired HealthEndpoint health) {
+	void healthShouldBeUpWhenTheMinimumNumberOfNodesIsConnected(@Autowired HealthEndpoint health) {
 		assertThat(health.healthForPath("gossip").getStatus().getCode()).isEqualTo("DOWN");
 		this.network.join("billing");
 		assertThat(health.healthForPath("gossip").getStatus().getCode()).isEqualTo("UP");

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests a cluster of two instances of the sample: one on a Windows JDK under Wine, and
- * one on this JDK.
+ * Tests a cluster of two instances of the sample application. One instance runs on a
+ * Windows JDK under Wine. The other instance runs on the JDK that runs this test.
  */
 @Timeout(300)
 @Requires(WindowsIntegrationTests.WindowsJdk.class)
