@@ -23,7 +23,7 @@ import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Starts applications in this JVM that form an isolated cluster.
+ * Starts several applications in this JVM and connects them in an isolated cluster.
  */
 public final class Cluster implements AutoCloseable {
 
@@ -52,7 +52,7 @@ public final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Return the EPMD port of a cluster {@link #onLoopback() on loopback}.
+	 * Return the EPMD port of a cluster that was created with {@link #onLoopback()}.
 	 */
 	public int epmdPort() {
 		return this.epmdPort;
@@ -107,9 +107,9 @@ public final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Register the in-memory network as a bean of the application. {@link #settle()} then
-	 * waits for that application's event listeners and cache evictions. The application
-	 * holds no leader election.
+	 * Register the in-memory network as a bean in the given application, so that
+	 * {@link #settle()} waits for the application's event listeners and cache evictions.
+	 * An application with this bean does not take part in leader election.
 	 */
 	public void control(GenericApplicationContext context) {
 		context.registerBean("network", GossipTestNetwork.class, () -> (GossipTestNetwork) this.network);

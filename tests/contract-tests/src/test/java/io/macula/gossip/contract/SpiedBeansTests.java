@@ -97,7 +97,7 @@ class SpiedBeansTests {
 		}
 
 		@Test
-		void publisherSpyShouldRecordOnlyTheApplicationsCalls(@Autowired ClusterEventPublisher events) {
+		void publisherSpyShouldRecordOnlyCallsMadeByTheApplication(@Autowired ClusterEventPublisher events) {
 			clearInvocations(events);
 			this.network.join("other").publish(new Note("remote"));
 			events.publish(new Note("local"));
@@ -113,7 +113,7 @@ class SpiedBeansTests {
 		}
 
 		@Test
-		void clusterCachesSpyShouldRecordOnlyTheApplicationsCalls(@Autowired ClusterCaches caches) {
+		void spyOnClusterCachesShouldRecordOnlyCallsMadeByTheApplication(@Autowired ClusterCaches caches) {
 			UUID price = this.application.price("a");
 			caches.evict("prices", "a");
 			assertThat(this.application.price("a")).isNotEqualTo(price);

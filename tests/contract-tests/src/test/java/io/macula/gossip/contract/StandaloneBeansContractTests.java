@@ -27,8 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that standalone mode provides each feature's bean even if no property enables
- * that feature. Such properties are missing when a test's configuration file replaces the
- * application's main configuration file.
+ * that feature. This matters in an application's tests, where a test configuration file
+ * may replace the main file that enables the features.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class StandaloneBeansContractTests {
@@ -54,7 +54,7 @@ class StandaloneBeansContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "macula.gossip.cache.names=prices", "macula.gossip.phoenix.pubsub=Shop.PubSub" })
-	void clusterCachesBeanShouldEvictFromTheCachesOfItsOwnChildContext(String property) {
+	void clusterCachesBeanInAChildContextShouldUseTheCachesOfThatContext(String property) {
 		try (ConfigurableApplicationContext parent = new SpringApplicationBuilder(Parent.class)
 			.run("--macula.gossip.standalone=true");
 				ConfigurableApplicationContext child = new SpringApplicationBuilder(Application.class).parent(parent)

@@ -59,7 +59,8 @@ class StartUpContractTests {
 
 	/**
 	 * Delay the node's start by blocking its first read of the clock. That read happens
-	 * inside {@code start()}, where a cold JVM is slowed by class loading.
+	 * inside {@code start()}, so the delay imitates slow class loading in a newly started
+	 * JVM.
 	 */
 	private static GossipClusterBuilderCustomizer slowStart(Duration delay, Cache remote) {
 		AtomicBoolean first = new AtomicBoolean(true);

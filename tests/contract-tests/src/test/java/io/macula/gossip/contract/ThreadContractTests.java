@@ -81,7 +81,8 @@ class ThreadContractTests {
 			ApplicationContext second = cluster.start(Observers.class, properties);
 			become("ann", loader("plug-in"));
 			observeCallback("RPC", () -> {
-				// An RPC waits for an absent node only during start-up, so restart
+				// Restart the node, because an RPC waits for an unconnected target node
+				// only while the calling node is starting
 				Cluster.service(first).stop();
 				Cluster.service(first).start();
 				return first.getBean(ErlangRpc.class)
@@ -116,9 +117,10 @@ class ThreadContractTests {
 	}
 
 	/**
-	 * Record the user and class loader of a future's callback. A completed future runs
-	 * its callback on the caller's thread, so the call is repeated until the callback
-	 * runs on another thread.
+	 * Record the authenticated user and the context class loader that a future's callback
+	 * sees. If the future is already complete, the callback runs on the caller's thread.
+	 * This method therefore repeats {@code call} until the callback runs on a different
+	 * thread.
 	 */
 	private static void observeCallback(String name, Supplier<CompletableFuture<?>> call) {
 		Thread caller = Thread.currentThread();

@@ -25,8 +25,9 @@ import org.springframework.context.event.EventListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests each integration once, between two instances on loopback. This is the only class
- * of the module that runs without {@code -Pfull}.
+ * Smoke tests for discovery, events, cache eviction and leader election between two
+ * instances on the loopback interface. The other test classes in this module run only
+ * with the Maven option {@code -Pfull}.
  */
 class TwoInstancesTests {
 
