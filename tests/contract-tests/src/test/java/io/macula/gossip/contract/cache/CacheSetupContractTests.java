@@ -80,7 +80,7 @@ class CacheSetupContractTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.cache.cache-names=prices", "spring.cache.type=caffeine",
 			"spring.main.lazy-initialization=true" })
-	void whenDirectEvictionsPropertyIsUnsetShouldWarnAboutBeansThatInjectACacheManager(String property,
+	void starterShouldWarnAboutBeansThatInjectACacheManagerWhenDirectEvictionsIsUnset(String property,
 			CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Users.class, ALL, property,
 				"management.endpoints.web.exposure.include=*");
@@ -94,7 +94,7 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { DIRECT, "macula.gossip.cache.direct-evictions=false", "spring.cache.type=none" })
-	void whenDirectEvictionsPropertyIsSetOrCachingIsOffShouldNotWarn(String property, CapturedOutput output) {
+	void starterShouldNotWarnWhenDirectEvictionsIsSetOrCachingIsOff(String property, CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Users.class, this.cluster::control, ALL, property);
 		prices(context).evict("a");
 		assertThat(Changes.sent(context)).isEqualTo(property.equals(DIRECT) ? 1 : 0);
@@ -124,10 +124,10 @@ class CacheSetupContractTests {
 			prices(receiver).put("a", "old");
 			long sent = Changes.sent(sender);
 			TestTransactions.commit(() -> way.evict(sender, prices(sender), "a"));
-			assertThat(Changes.sent(sender) - sent).as("number of evictions sent for one %s operation", way).isOne();
+			assertThat(Changes.sent(sender) - sent).as("number of evictions sent for a single operation of type %s", way).isOne();
 			Changes.deliver(this.cluster, sender, receiver);
 			assertThat(prices(receiver).get("a"))
-				.as("the receiver drops its entry after a %s operation on the sender", way)
+				.as("the receiver drops its entry after the sender evicts it with %s", way)
 				.isNull();
 		}
 		assertThat(Changes.sent(receiver)).isZero();
@@ -145,7 +145,7 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@MethodSource("unwrappable")
-	void whenAManagerOrCacheCannotBeWrappedShouldLeaveItUnchangedAndWarn(CacheManager manager, String subject,
+	void starterShouldWarnWhenItCannotWrapACacheOrCacheManager(CacheManager manager, String subject,
 			String reason, CapturedOutput output) {
 		ApplicationContext context = start(manager, PRICES, DIRECT);
 		assertThat(prices(context)).isSameAs(manager.getCache("prices"));
@@ -172,7 +172,7 @@ class CacheSetupContractTests {
 	}
 
 	@Test
-	void whenAManagerRemovesACacheShouldSendAnEviction() {
+	void removingACacheFromItsManagerShouldSendAnEviction() {
 		ApplicationContext context = start(new CaffeineCacheManager("prices", "rates"), ALL, DIRECT);
 		context.getBean(CaffeineCacheManager.class).removeCache("prices");
 		assertThat(Changes.sent(context)).isOne();
@@ -197,7 +197,7 @@ class CacheSetupContractTests {
 	}
 
 	@Test
-	void whenAJCacheIsDestroyedAndRecreatedShouldEvictFromTheNewCache() {
+	void evictionShouldApplyToTheNewCacheWhenAJCacheIsRecreated() {
 		JCacheCacheManager manager = (JCacheCacheManager) Store.JCACHE_EHCACHE.create("prices", Option.PLAIN,
 				new SideEffects(), new URLClassLoader(new URL[0]));
 		ApplicationContext context = start(manager, PRICES, DIRECT);
@@ -260,7 +260,7 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "*,1", "'*,prices',0" })
-	void whenWildcardMatchesACustomCacheImplementationShouldWarn(String names, int warnings, CapturedOutput output) {
+	void starterShouldWarnWhenACustomCacheIsSelectedOnlyByAWildcard(String names, int warnings, CapturedOutput output) {
 		ApplicationContext context = start(managerOf(new Traced(new CaffeineCacheManager().getCache("prices"))),
 				"macula.gossip.cache.names=" + names);
 		Way.CACHE_EVICT.evict(context, prices(context), "a");
@@ -269,7 +269,7 @@ class CacheSetupContractTests {
 	}
 
 	@Test
-	void whenCacheResolverCreatesManyCachesShouldTrackAtMost256(CapturedOutput output) {
+	void starterShouldTrackAtMost256CachesCreatedByACacheResolver(CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Changes.class, this.cluster::control, ALL);
 		Changes changes = context.getBean(Changes.class);
 		List<WeakReference<Cache>> discarded = IntStream.range(0, 1000).mapToObj((index) -> {

@@ -34,9 +34,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests evictions in transactions against plain Spring. Whenever a single plain Spring
- * instance reads the committed row after a transaction, both cluster instances must read
- * it too.
+ * Tests evictions inside transactions. Each scenario runs on a plain Spring application
+ * and on a cluster of two instances. If the plain application reads the committed row
+ * afterwards, both cluster instances must read that row too.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CacheTransactionContractTests {
@@ -82,7 +82,7 @@ class CacheTransactionContractTests {
 
 	@ParameterizedTest
 	@MethodSource("ways")
-	void cachesShouldBeAsFreshAfterATransactionAsWithPlainSpring(Way way, String cache) {
+	void clusterShouldReadTheCommittedRowWheneverPlainSpringDoes(Way way, String cache) {
 		List<Call> fresh = Call.all().filter((call) -> isFreshAfter(call, way, cache, List.of(this.plain))).toList();
 		assertThat(fresh).contains(new Call(Outcome.ROLLBACK, Propagation.REQUIRES_NEW, Outcome.COMMIT, true))
 			.allMatch((call) -> isFreshAfter(call, way, cache, List.of(this.sender, this.receiver)));
@@ -90,7 +90,7 @@ class CacheTransactionContractTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "COMMIT", "ROLLBACK" })
-	void endOfATransactionShouldSendItsEvictionAndEvictAgainLocally(Outcome outcome) {
+	void evictionShouldBeSentAndRepeatedLocallyWhenItsTransactionEnds(Outcome outcome) {
 		Cache cache = cache(this.sender, "immediate");
 		long sent = Changes.sent(this.sender);
 		run(Propagation.REQUIRED, outcome, () -> {
@@ -152,9 +152,15 @@ class CacheTransactionContractTests {
 	}
 
 	/**
-	 * One way to call a transactional method. {@code evictsInside} covers both timings:
-	 * by default, {@code @CacheEvict} evicts after the method's transaction, whereas a
-	 * call to {@code Cache.evict} evicts inside that transaction.
+	 * One way to call a transactional method that updates a row and evicts its cache
+	 * entry.
+	 *
+	 * @param caller the outcome of the caller's own transaction
+	 * @param propagation the method's transaction propagation
+	 * @param outcome the outcome of the method's transaction
+	 * @param evictsInside {@code true} to evict inside the method's transaction, as a
+	 * call to {@code Cache.evict} does; {@code false} to evict afterwards, as {@code
+	 * @CacheEvict} does by default
 	 */
 	record Call(Outcome caller, Propagation propagation, Outcome outcome, boolean evictsInside) {
 

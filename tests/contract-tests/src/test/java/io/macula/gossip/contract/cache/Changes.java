@@ -23,7 +23,8 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
 
 /**
- * An application whose cache annotations act on the cache passed as the first argument.
+ * An application with cache-annotated methods. Each method acts on the cache that is
+ * passed as its first argument.
  */
 @EnableAutoConfiguration
 @EnableCaching
@@ -77,9 +78,10 @@ class Changes {
 	}
 
 	/**
-	 * Run a change and wait until the receiver has applied it. Evictions arrive in order,
-	 * so this waits for the eviction of a marker entry that is sent afterwards. If the
-	 * sender crashes, the receiver drops the marker too.
+	 * Run a cache change on the sending instance, and wait until the receiving instance
+	 * has applied it. After the change, the sender evicts a marker entry from the
+	 * receiver's cache. Evictions arrive in order, so the wait ends when the marker is
+	 * gone. The marker also disappears if the sender crashes.
 	 */
 	static void deliver(Cluster cluster, ApplicationContext sender, ApplicationContext receiver, Runnable change) {
 		Cache markers = receiver.getBean("markers", CacheManager.class).getCache("markers");

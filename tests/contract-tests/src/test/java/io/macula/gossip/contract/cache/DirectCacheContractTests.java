@@ -34,7 +34,7 @@ class DirectCacheContractTests extends AbstractCacheContract {
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void whenEvictionArrivesWhileCacheGetLoadsAValueShouldDropTheLoadedEntry(Subject subject) {
+	void loadedValueShouldBeDroppedWhenAnEvictionArrivesDuringLoading(Subject subject) {
 		assertDropsLoaded(subject,
 				(meanwhile) -> this.receiver.cache(subject).get("a", Executors.callable(meanwhile, "old")));
 	}

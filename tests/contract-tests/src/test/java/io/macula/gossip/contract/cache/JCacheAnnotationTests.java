@@ -32,7 +32,7 @@ class JCacheAnnotationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "*", "prices,rates" })
-	void whenAJCacheAnnotationChangesACacheShouldReportThatNoEvictionsAreSent(String names, CapturedOutput output) {
+	void starterShouldWarnThatJCacheAnnotationsSendNoEvictions(String names, CapturedOutput output) {
 		try (Cluster cluster = Cluster.inMemory()) {
 			ApplicationContext context = cluster.start(Prices.class, "macula.gossip.cache.names=" + names,
 					"management.endpoints.web.exposure.include=gossip");

@@ -27,7 +27,8 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.jcache.JCacheCacheManager;
 
 /**
- * Creates a cache of each JCache provider with an {@link Option}.
+ * Factory methods for JCache caches, one method per provider. An {@link Option} selects
+ * the configuration of the cache.
  */
 final class JCaches {
 

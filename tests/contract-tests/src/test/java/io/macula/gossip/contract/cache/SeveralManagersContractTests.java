@@ -57,7 +57,7 @@ class SeveralManagersContractTests {
 
 	@ParameterizedTest
 	@MethodSource("otherManagers")
-	void whenThereAreTwoCacheManagersShouldNotCreateConfiguredCachesAtStartUp(UnaryOperator<CacheManager> other) {
+	void starterShouldNotCreateCachesAtStartUpWhenThereAreTwoCacheManagers(UnaryOperator<CacheManager> other) {
 		CacheManager caffeine = new CaffeineCacheManager();
 		ApplicationContext context = this.cluster.start(Prices.class, (beans) -> {
 			beans.registerBean("caffeine", CacheManager.class, () -> caffeine);

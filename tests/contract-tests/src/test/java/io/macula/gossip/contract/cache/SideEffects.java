@@ -20,8 +20,8 @@ import org.ehcache.spi.loaderwriter.CacheLoaderWriter;
 public final class SideEffects {
 
 	/**
-	 * Passes a recorder to the next {@link Table}. Ehcache creates that object from its
-	 * XML file, so it cannot take a constructor argument.
+	 * The recorder that the next {@link Table} will use. Ehcache instantiates {@code
+	 * Table} from an XML file, so the recorder cannot be a constructor argument.
 	 */
 	static final ThreadLocal<SideEffects> CURRENT = new ThreadLocal<>();
 
@@ -38,8 +38,10 @@ public final class SideEffects {
 	}
 
 	/**
-	 * Run an action inside the next loader or writer call with the given name, such as
-	 * {@code load}. That call returns the action's result.
+	 * Register an action to run during the next call of a loader or writer method. That
+	 * method then returns the action's result.
+	 * @param call the name of the method, such as {@code load}
+	 * @param action the action to run
 	 */
 	void during(String call, Supplier<Object> action) {
 		this.actions.put(call, action);
@@ -67,8 +69,8 @@ public final class SideEffects {
 	}
 
 	/**
-	 * Create a proxy for a store's loader or writer interface that records each call. By
-	 * default, it loads nothing.
+	 * Create a proxy that implements a cache provider's loader or writer interface and
+	 * records each call. By default, the proxy loads no values.
 	 */
 	@SuppressWarnings("unchecked")
 	<T> T recorder(Class<? super T> type) {

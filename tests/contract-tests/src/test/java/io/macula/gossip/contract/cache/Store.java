@@ -51,9 +51,9 @@ enum Store {
 	}
 
 	/**
-	 * Create a manager with one cache.
-	 * @param loader tells the instances apart, because providers have one manager for
-	 * each class loader
+	 * Create a cache manager with one cache.
+	 * @param loader a class loader that is unique to the application instance, because a
+	 * JCache provider keeps one cache manager per class loader
 	 */
 	CacheManager create(String name, Option option, SideEffects effects, ClassLoader loader) {
 		CacheManager manager = switch (this) {

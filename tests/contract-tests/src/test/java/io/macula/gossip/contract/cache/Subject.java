@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A cache under test. {@code toString()} gives the name of the cache and of its manager.
+ * A cache under test. The cache and its cache manager are both named after the result of
+ * {@code toString()}.
  */
 record Subject(Store store, Option option, boolean direct) {
 
@@ -15,8 +16,8 @@ record Subject(Store store, Option option, boolean direct) {
 	}
 
 	/**
-	 * Return whether the starter wraps the cache manager. It cannot wrap cache2k's own
-	 * manager, which has a final method.
+	 * Return whether the starter wraps the cache manager. The starter cannot wrap the
+	 * cache2k manager, because that class has a final method.
 	 */
 	boolean isWrapped() {
 		return this.direct && (this.store != Store.CACHE2K || this.option == Option.TRANSACTION_AWARE);
