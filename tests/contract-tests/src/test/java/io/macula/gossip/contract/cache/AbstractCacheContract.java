@@ -142,7 +142,7 @@ abstract class AbstractCacheContract {
 	}
 
 	@Test
-	void cacheKeyFromAClosedJavaModuleShouldCauseOneWarningPerInstance(CapturedOutput output) {
+	void eachNodeShouldWarnOnceWhenTheClassOfACacheKeyIsNotOpenToReflection(CapturedOutput output) {
 		Subject subject = new Subject(Store.SIMPLE, Option.PLAIN, this.direct);
 		Object closed = new UnixDomainPrincipal(() -> "ann", () -> "staff");
 		int start = output.length();
@@ -154,7 +154,7 @@ abstract class AbstractCacheContract {
 	}
 
 	@Test
-	void whenCacheIsClearedDuringAWriteThroughDeleteShouldNotCacheTheOldRow() {
+	void oldRowShouldNotStayCachedWhenTheCacheIsClearedWhileItsWriterDeletesTheRow() {
 		for (Way way : List.of(Way.CACHE_EVICT, Way.CLUSTER_EVICT)) {
 			assertDropsRowLoadedDuring("delete", (cache) -> way.evict(this.receiver.context, cache, "a"));
 		}
@@ -233,7 +233,7 @@ abstract class AbstractCacheContract {
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void evictFollowedByPutInOneTransactionShouldNotDeleteTheNewRow(Subject subject) {
+	void cacheWriterShouldKeepTheNewRowWhenATransactionCallsEvictAndThenPut(Subject subject) {
 		this.sender.effects.get(subject).take();
 		TestTransactions.commit(() -> {
 			this.sender.changes().evict(this.sender.cache(subject), "a");
@@ -264,7 +264,7 @@ abstract class AbstractCacheContract {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenCacheIsClearedDuringAWriteThroughUpdateShouldNotCacheTheOldRow(boolean transactionAware) {
+	void oldRowShouldNotStayCachedWhenTheCacheIsClearedWhileItsWriterUpdatesTheRow(boolean transactionAware) {
 		assertDropsRowLoadedDuring("write", (cache) -> TestTransactions.commit(() -> this.receiver.changes()
 			.put(transactionAware ? new TransactionAwareCacheDecorator(cache) : cache, "a")));
 	}
@@ -326,10 +326,10 @@ abstract class AbstractCacheContract {
 			});
 			evictions.forEach(CompletableFuture::join);
 			assertThat(this.receiver.effects.get(subject).take())
-				.as("%s: a remote eviction does not call the cache writer", subject)
+				.as("cache %s: a remote eviction does not call the cache writer", subject)
 				.doesNotContain("delete", "deleteAll");
 			assertThat(this.receiver.cache(subject).get("a", String.class))
-				.as("cache %s: an entry is dropped if a remote %s arrives while it is loading", subject, way)
+				.as("cache %s: an entry is dropped if a remote %s operation arrives while the entry is loading", subject, way)
 				.isNull();
 		}
 	}
@@ -361,7 +361,7 @@ abstract class AbstractCacheContract {
 		assertThat(this.receiver.effects.get(subject).take())
 			.as("cache %s: evicting key %s has no side effects on the receiver", subject, key)
 			.isEmpty();
-		assertThat(cache.get(key, String.class)).as("%s: the receiver drops the entry for key %s", subject, key)
+		assertThat(cache.get(key, String.class)).as("cache %s: the receiver drops the entry for key %s", subject, key)
 			.isNull();
 		assertThat(cache.get(OTHER, String.class))
 			.as("cache %s: value of an unrelated entry on the receiver after key %s is evicted", subject, key)

@@ -49,7 +49,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests the start-up warnings about beans that may change a cache without sending an
- * eviction. Each such case gets one warning, and a correct application gets none.
+ * eviction. The starter logs one warning for each problem, and no warning for a correctly
+ * configured application.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class CacheAdviceContractTests {
@@ -104,7 +105,7 @@ class CacheAdviceContractTests {
 	}
 
 	@Test
-	void whenInspectingCacheAnnotationsFailsAtStartUpShouldStillSendEvictions(CapturedOutput output) {
+	void evictionsShouldStillBeSentWhenTheScanForCacheAnnotationsFails(CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Changes.class,
 				(beans) -> beans.registerBean("failing", CacheOperationSource.class, () -> (method, type) -> {
 					throw new IllegalStateException("Not ready");
@@ -176,7 +177,8 @@ class CacheAdviceContractTests {
 	}
 
 	/**
-	 * Simulates a manager with caches per tenant, which lists no cache outside a request.
+	 * Simulates a cache manager that keeps separate caches for each tenant. Outside a
+	 * request there is no tenant, so the manager lists no caches.
 	 */
 	static class TenantListeningManager implements CacheManager {
 
@@ -218,7 +220,8 @@ class CacheAdviceContractTests {
 	}
 
 	/**
-	 * Listens only to events that every instance receives, so it needs no warning.
+	 * A cache manager that listens only to events that every instance receives. The
+	 * starter must not warn about this manager.
 	 */
 	static class ClusterAwareManager extends ConcurrentMapCacheManager {
 

@@ -39,9 +39,10 @@ import org.springframework.util.Assert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests cache loads that begin between an eviction and the end of its transaction. As in
- * plain Spring, such a load must not block the transaction. The loaded value must still
- * be dropped, without causing a burst of reloads.
+ * Tests cache loads that begin after a transaction has evicted an entry, but before that
+ * transaction ends. As in plain Spring, such a load must not block the transaction. The
+ * starter must still drop the loaded value, which may be stale. Dropping the value must
+ * not cause a burst of reloads.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -155,13 +156,13 @@ class CacheBlockingContractTests {
 		});
 		commitDuringReads(cache, clears, 64, slow);
 		assertThat(this.changes.read(cache, "a", "unused")).isEqualTo("new");
-		// Clearing the cache allows more loads, because the starter repeats the clear()
-		// call in the background
+		// Allow more loads if the test clears the whole cache, because the starter
+		// repeats the clear() call in the background
 		assertThat(loads).hasValueBetween(2, clears ? 4 : 2);
 	}
 
 	@Test
-	void whenEvictingAJustLoadedEntryFailsShouldWarnThatTheCacheMayBeStale(CapturedOutput output) {
+	void starterShouldWarnWhenItFailsToEvictANewlyLoadedEntry(CapturedOutput output) {
 		CompletableFuture<String> slow = new CompletableFuture<>();
 		Cache cache = new CaffeineCache("failing", Caffeine.newBuilder().build((key) -> slow.join())) {
 
@@ -185,7 +186,8 @@ class CacheBlockingContractTests {
 	}
 
 	/**
-	 * Commit a transaction while reads wait for a load, then complete the load.
+	 * Commit a transaction while reader threads are waiting for a cache entry to load.
+	 * Then complete {@code load} to release the readers.
 	 */
 	private void commitDuringReads(Cache cache, boolean clears, int reads, CompletableFuture<String> load) {
 		List<Thread> readers = Stream.generate(() -> new Thread(() -> this.changes.read(cache, "a", "unused")))
