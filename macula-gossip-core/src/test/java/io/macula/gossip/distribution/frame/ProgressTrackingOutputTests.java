@@ -89,12 +89,12 @@ class ProgressTrackingOutputTests {
 	}
 
 	/**
-	 * A write that blocks and then completes normally shows that the peer has read data.
-	 * One short delay must not count, because the writing thread may only have waited for
-	 * a CPU.
+	 * If a write blocks and then completes, the remote node must have read some data. A
+	 * single short delay does not prove this, because the writing thread may only have
+	 * been waiting for a CPU.
 	 */
 	@Test
-	void whenBlockedWriteCompletesShouldReportThatThePeerIsReading() throws Exception {
+	void outputShouldReportProgressWhenABlockedWriteCompletes() throws Exception {
 		AtomicInteger millis = new AtomicInteger(10);
 		ProgressTrackingOutput output = new ProgressTrackingOutput(new OutputStream() {
 
