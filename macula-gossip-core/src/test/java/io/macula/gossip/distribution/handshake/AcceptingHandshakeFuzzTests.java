@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Fuzz tests for {@link AcceptingHandshake}. The input supplies the peer's name, its
- * reply to the {@code alive} status, and its digest. The peer lacks the cookie, so every
- * handshake must fail with a {@link HandshakeException}.
+ * Fuzz tests for {@link AcceptingHandshake}. The fuzzer's input is used as the handshake
+ * messages of a connecting node. That node does not know the cookie, so every handshake
+ * must fail with a {@link HandshakeException}.
  */
 class AcceptingHandshakeFuzzTests {
 

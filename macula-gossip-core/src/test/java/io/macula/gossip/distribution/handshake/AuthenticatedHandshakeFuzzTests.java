@@ -17,9 +17,10 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Fuzz tests for both sides of the handshake, with a peer that knows the cookie. The peer
- * sends arbitrary bytes but a correct digest. The handshake must yield a node with a
- * valid name and all mandatory flags, or fail with a {@link HandshakeException}.
+ * Fuzz tests for both sides of the handshake, with a fake remote node that knows the
+ * cookie. The remote node sends arbitrary bytes, but answers the challenge correctly. The
+ * handshake may succeed only if the remote node has sent a valid name and all mandatory
+ * flags. Otherwise it must fail with a {@link HandshakeException}.
  */
 class AuthenticatedHandshakeFuzzTests {
 
@@ -93,8 +94,8 @@ class AuthenticatedHandshakeFuzzTests {
 	}
 
 	/**
-	 * A peer that sends the fuzzer's input, and then the correct digest once it is
-	 * challenged.
+	 * A fake remote node that sends the fuzzer's input. If it receives a challenge, it
+	 * responds with the correct digest.
 	 */
 	private static final class PeerWithCookie extends OutputStream {
 

@@ -8,16 +8,16 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link Challenges}. A node must never answer a challenge that it has sent
- * itself and that is still unanswered. Otherwise a peer without the cookie could obtain
- * the answer from the node.
+ * Tests for {@link Challenges}. An attacker without the cookie could send a node's own
+ * challenge back to that node to obtain the correct response. A node must therefore
+ * refuse to answer its own pending challenges.
  */
 class ChallengesTests {
 
 	private final Challenges challenges = new Challenges();
 
 	@Test
-	void shouldRejectOurOwnPendingChallengeAsARelayAttack() {
+	void checkShouldRejectAPendingChallengeThatThisNodeIssued() {
 		int ours = this.challenges.issue();
 		assertThatExceptionOfType(HandshakeException.class).isThrownBy(() -> this.challenges.check(ours))
 			.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(Reason.RELAYED));

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Fuzz tests for {@link ConnectingHandshake}. The input supplies the peer's status,
- * challenge and digest. The peer lacks the cookie, so every handshake must fail with a
- * {@link HandshakeException}.
+ * Fuzz tests for {@link ConnectingHandshake}. The fuzzer's input is used as the handshake
+ * messages of an accepting node. That node does not know the cookie, so every handshake
+ * must fail with a {@link HandshakeException}.
  */
 class ConnectingHandshakeFuzzTests {
 

@@ -27,7 +27,7 @@ class DistributionFlagsTests {
 	}
 
 	@Test
-	void shouldListTheMandatoryFlagsThatAPeerLacks() {
+	void shouldListTheMandatoryFlagsThatARemoteNodeLacks() {
 		assertThat(DistributionFlags.missing(DistributionFlags.MANDATORY_25)).isEmpty();
 		assertThat(DistributionFlags.missing(DistributionFlags.MANDATORY_25_DIGEST)).isEmpty();
 		assertThat(DistributionFlags.missing(DistributionFlags.MANDATORY_25 & ~DistributionFlags.HANDSHAKE_23))

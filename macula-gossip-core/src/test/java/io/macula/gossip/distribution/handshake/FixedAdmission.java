@@ -5,11 +5,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.macula.gossip.distribution.handshake.AcceptingHandshake.Authentication;
 
 /**
- * Runs the accepting side of a handshake, and sends the same status to every connecting
- * node.
+ * Runs the accepting side of a handshake, and gives every connecting node the same
+ * handshake status, such as {@code ok} or {@code not_allowed}.
  *
  * @param status the status to send
- * @param claims the number of nodes that have authenticated
+ * @param claims a counter of the connecting nodes that have authenticated successfully
  */
 record FixedAdmission(HandshakeStatus status, AtomicInteger claims) {
 

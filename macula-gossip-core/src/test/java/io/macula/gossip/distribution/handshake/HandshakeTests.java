@@ -46,7 +46,7 @@ class HandshakeTests {
 	}
 
 	@Test
-	void whenOneOfSeveralAcceptedCookiesMatchesShouldLink() throws Exception {
+	void handshakeShouldSucceedWhenAnyAcceptedCookieMatches() throws Exception {
 		Pair pair = pair(2, "b@host", TWO, List.of(ONE, TWO), this.admission, true);
 		assertThat(pair.connecting().get()).isEqualTo(B);
 		pair.accepting().get();
@@ -61,14 +61,14 @@ class HandshakeTests {
 	}
 
 	@Test
-	void whenDialledNodeHasUnexpectedNameShouldFailWithNameMismatch() throws Exception {
+	void handshakeShouldFailWhenTheAcceptingNodeHasAnUnexpectedName() throws Exception {
 		Pair pair = pair(2, "c@host", ONE, List.of(ONE), this.admission, true);
 		assertThatFails(pair.connecting(), Reason.NAME_MISMATCH, "b@host");
 		assertThatFails(pair.accepting(), Reason.CLOSED, "challenge response");
 	}
 
 	@Test
-	void whenSimultaneousConnectionIsRefusedShouldFailOnBothSides() throws Exception {
+	void handshakeShouldFailOnBothSidesWhenASimultaneousConnectionIsRefused() throws Exception {
 		Pair pair = pair(2, "b@host", ONE, List.of(ONE), new FixedAdmission(HandshakeStatus.NOK), true);
 		assertThatFails(pair.connecting(), Reason.SIMULTANEOUS, "remote node is connecting");
 		assertThatFails(pair.accepting(), Reason.SIMULTANEOUS, "this node is connecting");
@@ -83,7 +83,7 @@ class HandshakeTests {
 	}
 
 	@Test
-	void whenNodesAreAlreadyLinkedShouldFailOnBothSides() throws Exception {
+	void handshakeShouldFailOnBothSidesWhenTheNodesAreAlreadyLinked() throws Exception {
 		Pair pair = pair(2, "b@host", ONE, List.of(ONE), new FixedAdmission(HandshakeStatus.ALIVE), false);
 		assertThatFails(pair.connecting(), Reason.ALREADY_CONNECTED, "already linked");
 		assertThatFails(pair.accepting(), Reason.ALREADY_CONNECTED, "already linked");

@@ -23,8 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for both sides of the handshake, with peers that violate the protocol. Each
- * violation must cause a {@link HandshakeException} with a readable message.
+ * Tests for both sides of the handshake, with remote nodes that violate the protocol.
+ * Each violation must cause a {@link HandshakeException} with a readable message.
  */
 @Timeout(30)
 class HostileHandshakeTests {
@@ -40,7 +40,7 @@ class HostileHandshakeTests {
 	private final FixedAdmission admission = new FixedAdmission(HandshakeStatus.OK);
 
 	@Test
-	void whenPeerUsesProtocolVersion5ShouldRespondNotAllowed() throws Exception {
+	void handshakeShouldBeRefusedWhenTheRemoteNodeUsesProtocolVersion5() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		peer.write("n\0\5\0\0\0\0b@host");
@@ -49,7 +49,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenPeerAsksToBeAssignedANodeNameShouldRefuseHandshake() throws Exception {
+	void handshakeShouldBeRefusedWhenTheRemoteNodeRequestsADynamicName() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		peer.write(ByteBuffer.allocate(19)
@@ -64,7 +64,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenConnectingPeerLacksMandatoryFlagsShouldListThemInTheError() throws Exception {
+	void errorShouldListTheMandatoryFlagsThatTheConnectingNodeLacks() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		long flags = DistributionFlags.MANDATORY_25 & ~DistributionFlags.BIG_CREATION & ~DistributionFlags.MAP_TAG;
@@ -74,7 +74,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void shouldAcceptTheDigestFlagInPlaceOfTheIndividualMandatoryFlags() throws Exception {
+	void handshakeShouldAcceptTheSingleFlagThatStandsForAllMandatoryFlags() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		accept(peer);
 		peer.write(HandshakeMessages.name(MemoryPeer.node("b@host", DistributionFlags.MANDATORY_25_DIGEST, 1)));
@@ -82,7 +82,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenAcceptingPeerLacksMandatoryFlagsShouldFail() throws Exception {
+	void handshakeShouldFailWhenTheAcceptingNodeLacksMandatoryFlags() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = connect(peer);
 		peer.write("sok").write(HandshakeMessages.challenge(MemoryPeer.node("b@host", 0x2f7f, 1), 5));
@@ -91,7 +91,7 @@ class HostileHandshakeTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "0000", "ffff", "0401", "47455420" })
-	void whenMessageLengthIsInvalidShouldFail(String hex) throws Exception {
+	void handshakeShouldFailWhenTheMessageLengthIsInvalid(String hex) throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		peer.writeRaw(hex);
@@ -102,7 +102,7 @@ class HostileHandshakeTests {
 	@CsvSource({ "'', CLOSED", "00, CLOSED", "000f4e, CLOSED", "00014e, MALFORMED", "0001ff, MALFORMED",
 			"000f4e0000000000000000000000000009, MALFORMED", "000f4e0000000000000000000000000000, MALFORMED",
 			"00104e000000000000000000000000000161, MALFORMED", "00114e00000000000000000000000000026140, MALFORMED" })
-	void whenNameIsInvalidShouldFail(String hex, Reason reason) throws Exception {
+	void handshakeShouldFailWhenTheFirstMessageIsMalformed(String hex, Reason reason) throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		peer.writeRaw(hex).close();
@@ -111,7 +111,7 @@ class HostileHandshakeTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "s", "sOK", "sno", "strue", "sfalse", "snamed:\0\4a@hx\0\0\0\1", "xok", "s\u00ff\u00ff" })
-	void whenStatusIsInvalidShouldFail(String status) throws Exception {
+	void handshakeShouldFailWhenTheStatusMessageIsInvalid(String status) throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = connect(peer);
 		peer.write(status);
@@ -119,7 +119,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenAlreadyLinkedPeerSendsAnInvalidStatusShouldFail() throws Exception {
+	void handshakeShouldFailWhenAnAlreadyLinkedNodeSendsAnInvalidStatus() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = peer.accept(SELF, new FixedAdmission(HandshakeStatus.ALIVE), COOKIE);
 		peer.write(HandshakeMessages.name(PEER));
@@ -129,7 +129,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenChallengeResponseHasWrongDigestShouldRejectPeer() throws Exception {
+	void handshakeShouldFailWhenTheChallengeResponseHasAWrongDigest() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		peer.write(HandshakeMessages.name(PEER)).write(HandshakeMessages.reply(1, new byte[16]));
@@ -138,7 +138,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenPeerSendsOurOwnChallengeBackShouldRejectPeer() throws Exception {
+	void handshakeShouldFailWhenTheRemoteNodeEchoesOurChallenge() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = accept(peer);
 		peer.write(HandshakeMessages.name(PEER));
@@ -149,7 +149,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenPeerAcknowledgesWithWrongCookieShouldFail() throws Exception {
+	void handshakeShouldFailWhenTheAcknowledgementHasAWrongDigest() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		CompletableFuture<?> handshake = connect(peer);
 		peer.write("sok").write(HandshakeMessages.challenge(PEER, 5)).write(HandshakeMessages.ack(new byte[16]));
@@ -157,11 +157,11 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void whenPeerNeverCompletesMessageShouldTimeOut() throws Exception {
+	void handshakeShouldTimeOutWhenTheRemoteNodeNeverCompletesAMessage() throws Exception {
 		MemoryPeer peer = new MemoryPeer(2, Duration.ofMillis(50));
 		CompletableFuture<?> handshake = accept(peer);
 		peer.writeRaw("0300");
-		Awaitility.await("the handshake ends although the peer keeps sending bytes").until(() -> {
+		Awaitility.await("the handshake ends although the remote node keeps sending bytes").until(() -> {
 			try {
 				peer.writeRaw("4e");
 			}

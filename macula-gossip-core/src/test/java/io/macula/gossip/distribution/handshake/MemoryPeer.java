@@ -16,7 +16,8 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.handshake.HandshakeMessages.Challenge;
 
 /**
- * The remote side of an in-memory handshake. The test decides which bytes it sends.
+ * A fake remote node for in-memory handshakes. The test decides which bytes the fake node
+ * sends.
  */
 public final class MemoryPeer {
 
@@ -25,8 +26,8 @@ public final class MemoryPeer {
 	public static final long OTP_25_FLAGS = OTP_28_FLAGS & ~DistributionFlags.ALTACT_SIG;
 
 	/**
-	 * The flags that a {@code libei} node sends, taken from {@code ei_connect.c} of OTP
-	 * 25 to 29.
+	 * The handshake flags of a node that uses {@code libei}, Erlang's C library. They are
+	 * taken from {@code ei_connect.c} of OTP 25 to 29.
 	 */
 	public static final long LIBEI_FLAGS = DistributionFlags.MANDATORY_25_DIGEST | DistributionFlags.MANDATORY_25
 			| DistributionFlags.MANDATORY_26 | DistributionFlags.DIST_MONITOR | DistributionFlags.SMALL_ATOM_TAGS;
@@ -61,12 +62,12 @@ public final class MemoryPeer {
 	}
 
 	/**
-	 * Start a handshake that connects to this peer.
+	 * Start a handshake that connects to this fake node.
 	 * @param self the connecting node
-	 * @param peer the name that this peer is expected to have
+	 * @param peer the name that the connecting node expects this fake node to have
 	 * @param cookie the connecting node's cookie
-	 * @param oldLinkDead whether to declare the old link dead if the accepting node
-	 * responds that the nodes are already linked
+	 * @param oldLinkDead whether the connecting node asks to replace the existing link if
+	 * the two nodes are already linked
 	 * @return the result of the handshake
 	 */
 	CompletableFuture<HandshakeNode> connect(HandshakeNode self, String peer, String cookie, boolean oldLinkDead) {
@@ -79,9 +80,9 @@ public final class MemoryPeer {
 	 * Run the connecting side of a handshake.
 	 * @param handshake the handshake
 	 * @param cookie the cookie to authenticate with
-	 * @param oldLinkDead whether to declare the old link dead if the accepting node
-	 * responds that the nodes are already linked
-	 * @return the remote node, as described in its challenge
+	 * @param oldLinkDead whether the connecting node asks to replace the existing link if
+	 * the two nodes are already linked
+	 * @return the name, flags and creation number of the accepting node
 	 * @throws HandshakeException if the handshake fails
 	 */
 	public static HandshakeNode connect(ConnectingHandshake handshake, Cookie cookie, boolean oldLinkDead)
@@ -95,9 +96,10 @@ public final class MemoryPeer {
 	}
 
 	/**
-	 * Start a handshake that accepts a connection from this peer.
+	 * Start a handshake that accepts a connection from this fake node.
 	 * @param self the accepting node
-	 * @param admission determines the status to send
+	 * @param admission the policy that chooses which handshake status the accepting node
+	 * sends
 	 * @param cookies the accepted cookies
 	 * @return the result of the handshake
 	 */
