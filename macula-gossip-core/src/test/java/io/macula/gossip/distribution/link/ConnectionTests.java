@@ -18,9 +18,9 @@ class ConnectionTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void loopbackAliasShouldNotBeMistakenForARemovedLocalAddress() throws Exception {
-		// Nodes do use 127.0.1.1, because Debian resolves the machine's own host name to
-		// it
+	void connectionOnALoopbackAliasShouldNotReportItsLocalAddressAsLost() throws Exception {
+		// Real nodes use 127.0.1.1, because Debian maps the machine's host name to this
+		// address
 		InetAddress alias = InetAddress.getByName("127.0.1.1");
 		try (ServerSocket server = new ServerSocket(0, 1, alias);
 				Socket client = new Socket(alias, server.getLocalPort());

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class DialTests {
 
 	@Test
-	void cancelledDialShouldCloseAnySocketAssignedToItAfterwards() throws Exception {
+	void setSocketShouldCloseTheSocketWhenTheDialIsAlreadyCancelled() throws Exception {
 		Dial dial = new Dial(NodeName.of("a@host"), null);
 		dial.end();
 		try (Socket next = new Socket()) {
@@ -30,9 +30,10 @@ class DialTests {
 	}
 
 	/**
-	 * A reset is needed because, after a graceful close, the operating system would keep
-	 * retransmitting lost handshake data. The peer could then complete the cancelled
-	 * handshake although the two nodes are already linked over a different connection.
+	 * After a graceful close, the operating system would keep retransmitting lost
+	 * handshake data. The remote node could then complete the cancelled handshake, even
+	 * if the two nodes had meanwhile linked over a different connection. A TCP reset
+	 * prevents this.
 	 */
 	@Test
 	void cancellingADialShouldResetItsTcpConnection() throws Exception {

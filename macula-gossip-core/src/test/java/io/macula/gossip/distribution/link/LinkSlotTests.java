@@ -12,9 +12,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for {@link LinkSlot} when two nodes connect to each other at the same time. Each
- * test starts with a slow incoming handshake and an outgoing connection attempt (a dial)
- * that has stopped waiting for that handshake. "Greater" and "lesser" refer to the sort
- * order of the node names.
+ * test starts with two connections in progress: a slow incoming handshake and an outgoing
+ * connection attempt (a dial). The dial is no longer waiting for the incoming handshake.
+ * The name of a "lesser" node sorts before the local node's name, and the name of a
+ * "greater" node sorts after it.
  */
 class LinkSlotTests {
 
@@ -40,19 +41,19 @@ class LinkSlotTests {
 	}
 
 	@Test
-	void whenBeamPeerNameSortsLowerShouldRejectIncomingConnection() {
+	void shouldRejectAConnectionFromAnErlangNodeWhoseNameSortsBeforeOurs() {
 		assertThat(this.slot.isFreeFor(this.slow, LESSER, SELF, 0)).isFalse();
 	}
 
 	@Test
-	void shouldAllowConnectionFromJavaPeerUntilOurDialStartsAuthenticating() {
+	void shouldAllowAConnectionFromAJavaNodeUntilOurDialStartsAuthenticating() {
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_JAVA, SELF, 0)).isTrue();
 		assertThat(this.dial.beginAuthentication(0)).isTrue();
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_JAVA, SELF, 0)).isFalse();
 	}
 
 	@Test
-	void whenPeerNameSortsHigherShouldAlwaysAllowIncomingConnection() {
+	void shouldAlwaysAllowAConnectionFromANodeWhoseNameSortsAfterOurs() {
 		this.dial.beginAuthentication(0);
 		assertThat(this.slot.isFreeFor(this.slow, GREATER, SELF, 0)).isTrue();
 	}
@@ -70,7 +71,7 @@ class LinkSlotTests {
 	}
 
 	@Test
-	void whenDialAuthenticationStallsShouldAllowIncomingConnection() {
+	void shouldAllowAnIncomingConnectionWhenOurDialStallsDuringAuthentication() {
 		this.dial.beginAuthentication(0);
 		long second = TimeUnit.SECONDS.toNanos(1);
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_JAVA, SELF, second)).isFalse();
@@ -82,17 +83,17 @@ class LinkSlotTests {
 	}
 
 	@Test
-	void whenDialHasAlreadyWaitedForIncomingHandshakeShouldNotWaitAgain() {
+	void dialShouldNotWaitTwiceForAnIncomingHandshake() {
 		assertThat(this.slot.isBlocked(this.dial)).isFalse();
 	}
 
 	@Test
-	void ourDialShouldWaitWhenAJavaPeerWithALowerNameConnectsAtTheSameTime() {
+	void ourDialShouldWaitForAConnectingJavaNodeWhoseNameSortsBeforeOurs() {
 		assertThat(this.slot.registerIncoming(new IncomingHandshake(LESSER.name()), SELF, TimeUnit.SECONDS.toNanos(1)))
 			.isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
 		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_JAVA, SELF)).isTrue();
 		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER, SELF))
-			.as("our outgoing handshake is not delayed if the peer is a BEAM node")
+			.as("our outgoing handshake is not delayed if the remote node is an Erlang node")
 			.isFalse();
 		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_JAVA, NodeName.of("A@host"))).isFalse();
 	}

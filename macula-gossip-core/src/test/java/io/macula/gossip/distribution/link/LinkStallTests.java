@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for stall detection in {@link Link}. The read timeout alone is not enough,
- * because it does not apply while the link's reader thread is blocked in a TLS key
- * update.
+ * Tests for stall detection in {@link Link}. A link's reader thread can block during a
+ * TLS key update. The socket's read timeout does not cover this case, so the link needs a
+ * separate check.
  */
 class LinkStallTests {
 
@@ -22,7 +22,7 @@ class LinkStallTests {
 	private final CompletableFuture<Integer> released = new CompletableFuture<>();
 
 	@Test
-	void whenTheReaderIsStuckShouldCloseTheLink() {
+	void linkShouldCloseWhenItsReaderThreadIsStuck() {
 		InputStream stuck = new InputStream() {
 
 			@Override

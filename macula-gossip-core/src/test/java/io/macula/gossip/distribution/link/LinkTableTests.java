@@ -28,9 +28,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link LinkTable}. Each peer has at most one link, and the listener is
- * notified of each link once. "Greater" and "lesser" refer to the sort order of the node
- * names.
+ * Tests for {@link LinkTable}. The table holds at most one link per remote node, and
+ * reports each link to its listener once. The name of a "lesser" node sorts before the
+ * local node's name, and the name of a "greater" node sorts after it.
  */
 @Timeout(30)
 class LinkTableTests {
@@ -62,21 +62,21 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenDialIsInProgressShouldRefuseSecondDialToSamePeer() {
+	void shouldRefuseASecondConcurrentDialToTheSameNode() {
 		assertThat(this.table.offer(new Dial(LESSER, null))).isTrue();
 		assertThat(this.table.offer(new Dial(LESSER, null))).isFalse();
 		assertThat(this.table.offer(new Dial(GREATER, null))).isTrue();
 	}
 
 	@Test
-	void whenPeerIsAlreadyLinkedShouldRefuseDial() throws Exception {
+	void shouldRefuseToDialANodeThatIsAlreadyLinked() throws Exception {
 		this.table.claim(link(LESSER), new IncomingHandshake(LESSER));
 		assertThat(this.table.offer(new Dial(LESSER, null))).isFalse();
 		assertThat(this.table.registerIncoming(new IncomingHandshake(LESSER))).isEqualTo(HandshakeStatus.ALIVE);
 	}
 
 	@Test
-	void whenBothNodesConnectAndPeerNameSortsLowerShouldKeepOutgoingConnection() throws Exception {
+	void outgoingConnectionShouldBeKeptWhenTheRemoteNameSortsBeforeOurs() throws Exception {
 		Dial dial = startDial(LESSER);
 		assertThat(this.table.registerIncoming(new IncomingHandshake(LESSER))).isEqualTo(HandshakeStatus.NOK);
 		assertThat(dial.isCancelled()).isFalse();
@@ -117,7 +117,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenBothNodesConnectAndPeerNameSortsHigherShouldKeepIncomingConnection() throws Exception {
+	void incomingConnectionShouldBeKeptWhenTheRemoteNameSortsAfterOurs() throws Exception {
 		Dial dial = startDial(GREATER);
 		IncomingHandshake incoming = new IncomingHandshake(GREATER);
 		assertThat(this.table.registerIncoming(incoming)).isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
@@ -133,7 +133,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenPeerAbandonsItsConnectionShouldKeepOurOutgoingConnection() throws Exception {
+	void outgoingConnectionShouldBeKeptWhenTheIncomingConnectionIsAbandoned() throws Exception {
 		Dial dial = startDial(GREATER);
 		IncomingHandshake incoming = new IncomingHandshake(GREATER);
 		this.table.registerIncoming(incoming);
@@ -177,7 +177,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenPeerLinksBeforeDialBeginsShouldCancelDial() throws Exception {
+	void queuedDialShouldBeCancelledWhenTheRemoteNodeConnectsFirst() throws Exception {
 		Dial dial = new Dial(LESSER, null);
 		this.table.offer(dial);
 		IncomingHandshake incoming = new IncomingHandshake(LESSER);
@@ -200,7 +200,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenMetadataArrivesWhileListenerIsBusyShouldDeliverOnlyTheLatestMetadata() throws Exception {
+	void busyListenerShouldReceiveOnlyTheLatestMetadata() throws Exception {
 		CountDownLatch busy = new CountDownLatch(1);
 		this.listener.submit((listener) -> awaitUninterruptibly(busy));
 		Link link = linked(LESSER);
@@ -263,7 +263,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenLinkIsReplacedShouldReportThePeerDownAndThenUp() throws Exception {
+	void remoteNodeShouldBeReportedDownAndThenUpWhenItsLinkIsReplaced() throws Exception {
 		Link old = link(LESSER);
 		this.table.claim(old, new IncomingHandshake(LESSER));
 		this.table.reportUp(old);
@@ -304,7 +304,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenTwoPeersRaceForLastAllowedLinkShouldLinkOnlyOne() throws Exception {
+	void onlyOneOfTwoCompetingNodesShouldGetTheLastAvailableLink() throws Exception {
 		this.table.claim(link(LESSER), new IncomingHandshake(LESSER));
 		Dial dial = startDial(GREATER);
 		IncomingHandshake incoming = new IncomingHandshake(OTHER);
@@ -316,12 +316,12 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenNodeHasOurNameShouldRefuseIt() {
+	void shouldRefuseARemoteNodeThatHasTheLocalNodesName() {
 		assertThat(this.table.rejectionReason(SELF)).contains("same name", "m@host");
 	}
 
 	@Test
-	void whenDialIsRequestedWhileLinkIsClosingShouldReportFailure() throws Exception {
+	void dialShouldBeReportedAsFailedWhenTheExistingLinkIsStillClosing() throws Exception {
 		Link link = link(LESSER, () -> assertThat(this.table.offer(new Dial(LESSER, null))).isFalse());
 		this.table.claim(link, new IncomingHandshake(LESSER));
 		this.table.reportUp(link);

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for write failures in {@link Link}. Writes fail once the peer has closed the
- * connection, but the peer's last messages may still be waiting to be read.
+ * Tests for write failures in {@link Link}. Writes fail once the remote node has closed
+ * the connection, but that node's last messages may still be waiting to be read.
  */
 class LinkWriteFailureTests {
 
@@ -41,7 +41,7 @@ class LinkWriteFailureTests {
 	}
 
 	@Test
-	void whenAWriteFailsAndTheInputDoesNotEndShouldCloseTheLink() {
+	void linkShouldCloseAfterAFailedWriteEvenIfItsInputStaysOpen() {
 		failAWrite();
 		assertThat(this.closed.join()).contains("Broken pipe");
 	}

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link RemoteMonitors}. A peer can hold at most 10,000 monitors and 10,000
- * process links.
+ * Tests for {@link RemoteMonitors}. A remote node can hold at most 10,000 monitors and
+ * 10,000 process links.
  */
 class RemoteMonitorsTests {
 

@@ -30,9 +30,10 @@ public final class SilentLink {
 
 	/**
 	 * Create a link that receives nothing and discards everything that is sent.
-	 * @param peer the node at its other end
-	 * @param closer called to close the link's connection
-	 * @param closed called with the link and the reason once the link has closed
+	 * @param peer the name of the remote node
+	 * @param closer the callback that closes the link's connection
+	 * @param closed the callback that receives the closed link and the reason for closing
+	 * it
 	 * @return the link
 	 */
 	public static Link create(NodeName peer, Closeable closer, BiConsumer<Link, String> closed) {
