@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests handshakes with a real Erlang/OTP node: cookies, node names, replacement of dead
- * links, and ticks.
+ * links, and keep-alives.
  */
 @RequiresBeam
 @Timeout(120)
@@ -50,7 +50,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenSecondCookieMatchesShouldLinkWhicheverNodeConnects() throws Exception {
+	void nodesShouldLinkInEitherDirectionWhenOnlyTheSecondCookieMatches() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA,
 				(options) -> options.cookies(Cookie.of("other"), TestNode.COOKIE)); BeamNode beam = beam()) {
 			java.connect(BEAM);
@@ -93,7 +93,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenPeerHasUnexpectedNameShouldFailAndReportItsName() throws Exception {
+	void dialShouldFailWhenTheErlangNodeHasAnUnexpectedName() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA); BeamNode beam = beam()) {
 			java.connect("b@localhost");
 			assertThat(java.next()).startsWith("failed b@localhost: TCP port ")
@@ -113,7 +113,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void whenOnlyKeepAlivesAreExchangedShouldKeepLinkOnBothSides() throws Exception {
+	void linkShouldStayUpWhenTheNodesExchangeOnlyKeepAlives() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA,
 				(options) -> options.links((links) -> links.setTickTime(Duration.ofSeconds(2))));
 				BeamNode beam = beam("-kernel", "net_ticktime", "2")) {

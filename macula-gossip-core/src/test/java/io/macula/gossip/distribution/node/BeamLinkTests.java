@@ -38,7 +38,7 @@ class BeamLinkTests {
 	}
 
 	@Test
-	void whenErlangPingsShouldAnswerPong() throws Exception {
+	void javaNodeShouldAnswerAPingFromErlang() throws Exception {
 		try (BeamNode beam = beam()) {
 			assertThat(beam.eval("net_adm:ping('java@127.0.0.1')")).isEqualTo("pong");
 			assertThat(this.java.next()).isEqualTo("up b@127.0.0.1 visible");
@@ -63,7 +63,7 @@ class BeamLinkTests {
 	}
 
 	@Test
-	void whenErlangConnectsTwiceShouldHaveOneLink() throws Exception {
+	void javaNodeShouldKeepASingleLinkWhenErlangConnectsTwice() throws Exception {
 		try (BeamNode beam = beam()) {
 			assertThat(beam.eval("net_kernel:hidden_connect_node('java@127.0.0.1')")).isEqualTo("true");
 			assertThat(this.java.next()).isEqualTo("up b@127.0.0.1 hidden");
@@ -76,7 +76,7 @@ class BeamLinkTests {
 	}
 
 	@Test
-	void whenErlangIsKilledShouldReportDownAtOnce() throws Exception {
+	void killedErlangNodeShouldBeReportedDownImmediately() throws Exception {
 		try (BeamNode beam = linked()) {
 			beam.kill();
 			assertThat(this.java.nextAtOnce()).startsWith("down b@127.0.0.1: ");
@@ -86,7 +86,7 @@ class BeamLinkTests {
 	}
 
 	@Test
-	void whenErlangDisconnectsShouldReportDownAndAllowReconnecting() throws Exception {
+	void javaNodeShouldBeAbleToReconnectAfterErlangDisconnects() throws Exception {
 		try (BeamNode beam = linked()) {
 			assertThat(beam.eval("erlang:disconnect_node('java@127.0.0.1')")).isEqualTo("true");
 			assertThat(this.java.nextAtOnce()).startsWith("down b@127.0.0.1: ").contains("other node closed");
@@ -97,7 +97,7 @@ class BeamLinkTests {
 	}
 
 	@Test
-	void whenJavaNodeClosesShouldTriggerNodedownInErlang() throws Exception {
+	void erlangShouldReceiveNodedownWhenTheJavaNodeShutsDown() throws Exception {
 		try (BeamNode beam = beam()) {
 			beam.eval("net_kernel:monitor_nodes(true, [{node_type, hidden}])");
 			this.java.connect(BEAM);
@@ -113,7 +113,7 @@ class BeamLinkTests {
 	}
 
 	@Test
-	void whenJavaNodeDisconnectsShouldTriggerNodedownInErlang() throws Exception {
+	void erlangShouldReceiveNodedownWhenTheJavaNodeDisconnects() throws Exception {
 		try (BeamNode beam = linked()) {
 			beam.eval("monitor_node('java@127.0.0.1', true)");
 			this.java.node().disconnect(BEAM_NAME, "not wanted");
@@ -123,7 +123,7 @@ class BeamLinkTests {
 	}
 
 	@Test
-	void whenErlangRestartsWithSameNameShouldReportNewIncarnation() throws Exception {
+	void restartedErlangNodeShouldHaveANewIncarnationNumber() throws Exception {
 		long first;
 		try (BeamNode beam = linked()) {
 			first = this.java.events().incarnation();

@@ -76,7 +76,7 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenSendingToRegisteredNameShouldDeliverToErlangProcess() throws Exception {
+	void messageToARegisteredNameShouldReachTheErlangProcess() throws Exception {
 		assertThat(this.beam.eval("register(here, self())")).isEqualTo("true");
 		assertThat(this.java.node().send(BEAM, "here", Term.of("text"))).isTrue();
 		assertThat(received()).isEqualTo("<<\"text\">>");
@@ -84,7 +84,7 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenErlangSendsMessagesShouldHandleThemInOrder() throws Exception {
+	void messagesFromErlangShouldBeHandledInOrder() throws Exception {
 		this.java.node().register("here", this::collect);
 		this.beam.eval("[{here, 'java@127.0.0.1'} ! N || N <- lists:seq(1, 1000)]");
 		this.beam.eval("gen_server:cast({here, 'java@127.0.0.1'}, {last, <<\"one\">>})");
@@ -96,7 +96,7 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenErlangCallsHandlerShouldReturnTheHandlersResponse() throws Exception {
+	void callFromErlangShouldReturnTheResponseOfTheJavaHandler() throws Exception {
 		this.java.node().register("here", (message) -> Term.of("got " + message.kind() + " " + message.body()));
 		assertThat(call("{a, [1]}")).isEqualTo("<<\"got CALL {a,[1]}\">>");
 		assertThat(this.beam.eval("element(2, gen_server:multi_call(['java@127.0.0.1'], here, 1))")).isEqualTo("[]");
@@ -107,7 +107,7 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenErlangSendsPriorityMessageShouldDeliverIt() throws Exception {
+	void priorityMessageFromErlangShouldReachTheJavaHandler() throws Exception {
 		this.java.node().register("here", this::collect);
 		this.beam.eval("case erlang:system_info(otp_release) >= \"28\" of"
 				+ " true -> erlang:send({here, 'java@127.0.0.1'}, urgent, [priority]);"
@@ -144,7 +144,7 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenHandlerThrowsShouldFailErlangCall() throws Exception {
+	void callFromErlangShouldFailWhenTheJavaHandlerThrows() throws Exception {
 		this.java.node().register("here", (message) -> {
 			throw new IllegalStateException("for the test");
 		});
@@ -152,14 +152,14 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenNameIsNotRegisteredShouldFailErlangCallWithNoproc() throws Exception {
+	void callFromErlangShouldFailWhenNoHandlerIsRegistered() throws Exception {
 		assertThat(call("1")).startsWith("{'EXIT',{noproc,");
 		this.beam.eval("{here, 'java@127.0.0.1'} ! ignored");
 		assertThat(this.beam.eval("net_adm:ping('java@127.0.0.1')")).isEqualTo("pong");
 	}
 
 	@Test
-	void whenErlangMessageExceedsLimitsShouldDropItAndKeepLink() throws Exception {
+	void oversizedMessageFromErlangShouldBeDroppedWithoutClosingTheLink() throws Exception {
 		this.java.node().register("here", this::collect);
 		this.beam.eval("is_list({nobody, 'java@127.0.0.1'} ! lists:seq(1, 100001))");
 		this.beam.eval("is_binary({nobody, 'java@127.0.0.1'} ! binary:copy(<<0>>, 1000000))");
@@ -195,7 +195,7 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenBothNodesSendBurstsShouldDeliverAllMessagesAndKeepLink() throws Exception {
+	void noMessageShouldBeLostWhenBothNodesSendBursts() throws Exception {
 		int count = 50_000;
 		this.java.node().register("here", Message::body);
 		this.beam.eval("register(counter, spawn(fun() -> (fun Loop(N) -> receive {count, From} -> From ! {count, N},"
@@ -213,12 +213,12 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenCallingErlangProcessShouldReturnResponseAndRemoveMonitor() throws Exception {
+	void javaNodeShouldStopMonitoringAnErlangProcessAfterASuccessfulCall() throws Exception {
 		server("{reply, {Request, is_pid(element(1, From))}}");
 		assertThat(call(Term.of(7)).get()).hasToString("{7,true}");
-		// Poll, because the Java node removes its monitor only after the call has
-		// returned. Ignore monitors from the Erlang node itself, because its code server
-		// may monitor the called process while loading a module.
+		// The Java node stops monitoring the called process shortly after the call
+		// returns, so the test must poll. The query ignores monitors held by local Erlang
+		// processes, because Erlang's code loader may also monitor the called process.
 		Awaitility.await("the Java node no longer monitors the called process")
 			.until(() -> this.beam
 				.eval("[P || P <- element(2, process_info(whereis(server), monitored_by)), node(P) =/= node()]")
@@ -226,19 +226,19 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenProcessDoesNotExistShouldFailCallAtOnce() {
+	void callShouldFailImmediatelyWhenTheErlangProcessDoesNotExist() {
 		assertThatFails(call(Term.of(7)), CallException.Reason.NO_PROCESS,
 				"Call to 'server' on b@127.0.0.1 failed: no handler or process");
 	}
 
 	@Test
-	void whenProcessExitsShouldFailCallWithExitReason() throws Exception {
+	void callShouldFailWithTheExitReasonWhenTheErlangProcessExits() throws Exception {
 		server("exit(on_purpose)");
 		assertThatFails(call(Term.of(7)), CallException.Reason.PROCESS_ENDED, "exited: on_purpose");
 	}
 
 	@Test
-	void whenExitReasonIsLongShouldTruncateIt() throws Exception {
+	void longExitReasonShouldBeTruncatedInTheErrorMessage() throws Exception {
 		server("exit(lists:seq(1, 20000))");
 		assertThat(call(Term.of(7))).failsWithin(Duration.ofSeconds(10))
 			.withThrowableThat()
@@ -249,7 +249,7 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenErlangNodeHaltsShouldFailCallAtOnce() throws Exception {
+	void callShouldFailImmediatelyWhenTheErlangNodeHalts() throws Exception {
 		server("halt()");
 		assertThatFails(call(Term.of(7)), CallException.Reason.NODE_DOWN, "link to the node closed");
 		assertThat(this.java.next()).startsWith("down ");
@@ -257,7 +257,7 @@ class BeamMessageTests {
 	}
 
 	@Test
-	void whenProcessDoesNotRespondShouldTimeOutCall() throws Exception {
+	void callShouldTimeOutWhenTheErlangProcessDoesNotRespond() throws Exception {
 		server("noreply");
 		assertThatFails(this.java.node().call(BEAM, "server", Term.of(7), Duration.ofMillis(50)),
 				CallException.Reason.TIMED_OUT, "within 50 ms");

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests how a Java node handles signals from a real Erlang/OTP node. It supports monitors
- * and process links, and refuses spawn requests and RPC.
+ * Tests how a Java node handles signals from a real Erlang/OTP node. The Java node
+ * supports monitors and process links, and refuses spawn requests and RPC.
  */
 @RequiresBeam
 @Timeout(60)
@@ -47,7 +47,7 @@ class BeamSignalTests {
 	}
 
 	@Test
-	void whenErlangMonitorsUnregisteredNameShouldReplyNoproc() throws Exception {
+	void monitoringAnUnregisteredNameShouldYieldANoprocError() throws Exception {
 		assertThat(monitor("{nobody, 'java@127.0.0.1'}"))
 			.matches("\\{'DOWN',#Ref<.*>,process,\\{nobody,'java@127\\.0\\.0\\.1'},noproc}");
 	}
@@ -66,7 +66,7 @@ class BeamSignalTests {
 	}
 
 	@Test
-	void whenPidIsUnknownShouldReplyNoprocToMonitorsAndLinks() throws Exception {
+	void monitoringOrLinkingToAnUnknownPidShouldYieldANoprocError() throws Exception {
 		assertThat(monitor(UNKNOWN_PID)).contains(",noproc}");
 		this.beam.eval("process_flag(trap_exit, true)");
 		this.beam.eval("link(" + UNKNOWN_PID + ")");
@@ -88,7 +88,7 @@ class BeamSignalTests {
 	}
 
 	@Test
-	void whenErlangSendsSpawnRequestShouldReplyNotSupported() throws Exception {
+	void javaNodeShouldRejectASpawnRequestAsUnsupported() throws Exception {
 		assertThat(this.beam.eval(
 				"R = spawn_request('java@127.0.0.1', erlang, halt, [], []), receive {spawn_reply, R, E, W} -> {E, W} after 10000 -> none end"))
 			.isEqualTo("{error,notsup}");
@@ -98,7 +98,7 @@ class BeamSignalTests {
 	}
 
 	@Test
-	void whenErlangMakesRpcCallShouldFailTheCallImmediately() throws Exception {
+	void rpcCallFromErlangShouldFailImmediately() throws Exception {
 		assertThat(this.beam.eval("rpc:call('java@127.0.0.1', erlang, halt, [])")).isEqualTo("{badrpc,notsup}");
 		assertThat(this.beam.eval("rpc:block_call('java@127.0.0.1', erlang, halt, [])")).startsWith("{badrpc,");
 		assertThat(this.beam.eval("catch erpc:call('java@127.0.0.1', erlang, halt, [])"))
@@ -110,7 +110,7 @@ class BeamSignalTests {
 	}
 
 	@Test
-	void whenBeamCallsAnOtpSystemProcessShouldFailTheCallImmediately() throws Exception {
+	void callToAnOtpSystemProcessOnTheJavaNodeShouldFailImmediately() throws Exception {
 		for (String name : new String[] { "global_name_server", "auth", "rex", "init", "user", "pg", "logger" }) {
 			assertThat(this.beam.eval("catch gen_server:call({" + name + ", 'java@127.0.0.1'}, anything, infinity)"))
 				.startsWith("{'EXIT',{noproc,");

@@ -137,7 +137,7 @@ class CallTests {
 	}
 
 	@Test
-	void whenDecodingTheResponseThrowsShouldFailCall() {
+	void callShouldFailWhenItsResponseCannotBeDecoded() {
 		assertThatFails(this.a.node().call(B, "echo", (typed) -> Term.of(7), LONG, (response) -> {
 			throw new CallException(CallException.Reason.ANSWER_UNREADABLE, "for the test");
 		}), CallException.Reason.ANSWER_UNREADABLE);
@@ -151,14 +151,14 @@ class CallTests {
 	}
 
 	@Test
-	void whenTimeoutHasAlreadyExpiredShouldFailAtOnce() {
+	void callShouldTimeOutImmediatelyWhenItsTimeoutIsZeroOrNegative() {
 		for (Duration timeout : List.of(Duration.ZERO, Duration.ofSeconds(Long.MIN_VALUE))) {
 			assertThatFails(call("silent", timeout), CallException.Reason.TIMED_OUT);
 		}
 	}
 
 	@Test
-	void whenAtPendingCallLimitShouldRefuseCallsUntilOneCompletes() throws Exception {
+	void newCallsShouldBeRefusedWhileTooManyCallsArePending() throws Exception {
 		List<CompletableFuture<Term>> open = openAllCalls();
 		assertThatFails(call("echo", LONG), CallException.Reason.TOO_MANY);
 		open.get(0).cancel(false);
@@ -166,7 +166,7 @@ class CallTests {
 	}
 
 	@Test
-	void finishedCallsShouldNotCountAgainstPendingCallLimitRegardlessOfOutcome() throws Exception {
+	void finishedCallsShouldNotCountAsPending() throws Exception {
 		for (int i = 0; i <= OPEN_CALLS; i++) {
 			assertThatIllegalArgumentException()
 				.isThrownBy(() -> this.a.node().call(B, "n".repeat(256), Term.of(7), LONG));
@@ -182,7 +182,7 @@ class CallTests {
 			assertThat(call("echo", LONG).get(10, TimeUnit.SECONDS)).isEqualTo(Term.of(7));
 		}
 		List<CompletableFuture<Term>> open = openAllCalls();
-		assertThat(open).as("finished calls no longer count against the pending call limit, so no new call is refused")
+		assertThat(open).as("no new call is refused, because finished calls do not count as pending")
 			.noneMatch(CompletableFuture::isDone);
 		this.a.node().disconnect(B, "done");
 		open.forEach((call) -> assertThatFails(call, CallException.Reason.NODE_DOWN));

@@ -20,10 +20,10 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests two nodes that connect to each other over a slow network, so that both handshakes
- * start before either gets a response. Exactly one connection must become the link, and
- * neither node may be reported down. "Greater" and "lesser" refer to the sort order of
- * the node names.
+ * Tests two nodes that connect to each other at the same time. Relays between the nodes
+ * delay the traffic, so both handshakes start before either node gets a response. Exactly
+ * one connection must become the link, and neither node may be reported down. The
+ * "lesser" node is the node whose name sorts first.
  */
 @Timeout(60)
 class CrossingConnectionsTests {
@@ -33,9 +33,9 @@ class CrossingConnectionsTests {
 	private static final NodeName LESSER = NodeName.of("a@127.0.0.1");
 
 	/**
-	 * How long a test leaves a connection attempt unanswered. After this time, the
-	 * dialling node treats the attempt as stalled and also accepts a handshake in the
-	 * opposite direction.
+	 * How long a test leaves a connection attempt unanswered. The delay is long enough
+	 * for the dialling node to treat its attempt as stalled, and to accept an incoming
+	 * connection from the other node.
 	 */
 	private static final long STUCK_NANOS = TimeUnit.MILLISECONDS.toNanos(600);
 
@@ -67,7 +67,7 @@ class CrossingConnectionsTests {
 	}
 
 	@Test
-	void nodesShouldLinkOnceWhenTheNodeWithTheLowerNameIsAnsweredFirst() throws Exception {
+	void nodesShouldFormOneLinkWhenTheAlphabeticallyFirstNodeGetsTheEarlierResponse() throws Exception {
 		try (TestNode lesser = start(LESSER); Relay fromGreater = new Relay(lesser.node().port())) {
 			cross(lesser, fromGreater);
 			this.fromLesser.back().open();
@@ -76,7 +76,7 @@ class CrossingConnectionsTests {
 	}
 
 	@Test
-	void nodeWhoseNameSortsLastShouldWaitForTheIncomingConnectionWhenBothNodesDial() throws Exception {
+	void alphabeticallyLastNodeShouldWaitForTheIncomingConnection() throws Exception {
 		try (TestNode lesser = start(LESSER); Relay fromGreater = new Relay(lesser.node().port())) {
 			cross(lesser, fromGreater);
 			fromGreater.back().open();
@@ -111,7 +111,7 @@ class CrossingConnectionsTests {
 
 	@Test
 	@RequiresBeam
-	void whenErlangAbandonsItsConnectionShouldUseConnectionFromJavaNode() throws Exception {
+	void connectionFromJavaShouldBecomeTheLinkWhenErlangAbandonsItsOwnAttempt() throws Exception {
 		int otherEpmdPort = Loopback.freePort();
 		try (TestNode epmd = TestNode.start(otherEpmdPort, "epmd@127.0.0.1");
 				WireScript script = new WireScript(otherEpmdPort);
@@ -134,9 +134,9 @@ class CrossingConnectionsTests {
 	}
 
 	/**
-	 * Make both nodes connect to each other. When this method returns, each node has
-	 * responded to its peer's first handshake message, but the relays have not yet
-	 * forwarded either response.
+	 * Make both nodes connect to each other. Each connection passes through a relay. When
+	 * this method returns, both nodes have responded to the first handshake message, and
+	 * the relays are holding back both responses.
 	 */
 	private void cross(TestNode lesser, Relay fromGreater) throws Exception {
 		startStuckDialFromGreater(fromGreater);

@@ -42,7 +42,7 @@ class DialerTests {
 	}
 
 	@Test
-	void peersThatAreExpectedToDialUsShouldComeLastInTheDialQueue() throws Exception {
+	void nodesThatAreExpectedToConnectToUsShouldBeDialledLast() throws Exception {
 		DistributionLimits limits = DistributionLimits.defaults();
 		DistributionLimits one = new DistributionLimits(limits.frameBytes(), limits.queuedFrames(),
 				limits.queuedBytes(), limits.incomingBytes(), limits.outgoingBytes(), limits.links(), 1,
@@ -77,8 +77,8 @@ class DialerTests {
 	}
 
 	/**
-	 * Start a fake node that accepts one connection, records its own name as dialled, and
-	 * closes the connection.
+	 * Start a fake node and return its port. The fake node accepts one connection, adds
+	 * its name to {@link #dialled}, and closes the connection.
 	 */
 	private int listen(NodeName name) throws IOException {
 		ServerSocket server = new ServerSocket(0, 50, HOST);

@@ -28,8 +28,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the send operation that Erlang uses since OTP 28 (operation 37), in which flags
- * give the type of the target.
+ * Tests operation 37 of the distribution protocol, which Erlang has used to send messages
+ * since OTP 28. The operation's flags say whether the recipient is a pid, a registered
+ * name or a process alias.
  */
 @Timeout(60)
 class FlaggedMessageTests {
@@ -74,7 +75,7 @@ class FlaggedMessageTests {
 	}
 
 	@Test
-	void shouldIgnoreExitSignalsAndMessagesToUnknownAliasesOrPids() throws Exception {
+	void nodeShouldIgnoreSignalsAddressedToAnUnknownProcess() throws Exception {
 		try (RawLink link = open(MemoryPeer.OTP_28_FLAGS)) {
 			link.write(message(4, REFERENCE));
 			link.write(message(16, SENDER));
@@ -98,7 +99,7 @@ class FlaggedMessageTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true, 37", "false, 33" })
-	void responseToProcessAliasShouldUseSendOperationThatPeerSupports(boolean flagged, int operation) throws Exception {
+	void responseShouldUseASendOperationThatTheCallingNodeSupports(boolean flagged, int operation) throws Exception {
 		try (RawLink link = open((flagged) ? MemoryPeer.OTP_28_FLAGS : MemoryPeer.OTP_25_FLAGS)) {
 			Term tag = ListTerm.withTail(List.of(AtomTerm.of("alias")), REFERENCE);
 			for (String name : new String[] { "here", "net_kernel" }) {

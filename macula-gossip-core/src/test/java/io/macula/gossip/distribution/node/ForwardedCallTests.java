@@ -25,7 +25,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests calls that an Erlang process forwards to a process on a third node.
+ * Tests calls that involve three nodes. The caller sends a request to a second node,
+ * which forwards the request to a third node. The third node responds directly to the
+ * caller.
  */
 @Timeout(60)
 class ForwardedCallTests {
@@ -75,8 +77,9 @@ class ForwardedCallTests {
 	}
 
 	/**
-	 * The exit signal is addressed to the original caller. A forwarding Erlang node would
-	 * close the link if it received a signal for a process on a different node.
+	 * A failed call produces an exit signal for the calling process, which does not run
+	 * on the forwarding node. An Erlang node closes the link if it receives a signal for
+	 * a process on a different node.
 	 */
 	@Test
 	void whenForwardedCallFailsShouldSendNoExitSignalToTheForwardingNode() throws Exception {

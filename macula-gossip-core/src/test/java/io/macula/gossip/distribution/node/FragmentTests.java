@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the fragmentation of large messages. The sender is either another node or a
- * script that writes the wire format without using production code.
+ * Tests the fragmentation of large messages. The messages come either from a real node or
+ * from a {@link WireScript}, which writes the bytes without using production code.
  */
 @Timeout(60)
 class FragmentTests {
@@ -69,7 +69,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void whenSizeLimitIsRaisedShouldDeliverFortyMegabyteMessageAndTheNextMessage() throws Exception {
+	void fortyMegabyteMessageShouldBeDeliveredWhenTheSizeLimitIsRaised() throws Exception {
 		try (TestNode c = TestNode.start(this.epmdPort, "c@127.0.0.1", (options) -> options.limits(RAISED));
 				TestNode d = TestNode.start(this.epmdPort, "d@127.0.0.1", (options) -> options.limits(RAISED))) {
 			c.connect("d@127.0.0.1");
@@ -160,7 +160,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void whenPeerClosesDuringOversizedFrameShouldReportDown() throws Exception {
+	void senderShouldBeReportedDownWhenItDisconnectsInTheMiddleOfAnOversizedFrame() throws Exception {
 		for (byte[] header : new byte[][] { {}, first(1, Long.MAX_VALUE) }) {
 			Socket link = link("x@127.0.0.1");
 			assertThat(this.node.next()).startsWith("up");
@@ -174,7 +174,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void whenRequestOrResponseExceedsPeerLimitShouldFailCall() throws Exception {
+	void callShouldFailWhenItsRequestOrResponseIsTooLargeForTheReceiver() throws Exception {
 		try (TestNode c = TestNode.start(this.epmdPort, "c@127.0.0.1", (options) -> options.limits(RAISED))) {
 			c.connect("a@127.0.0.1");
 			assertThat(c.next()).startsWith("up");
@@ -194,7 +194,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void memoryForPartlyReceivedMessagesShouldBeLimitedAndReleasedWhenLinksClose() throws Exception {
+	void partlyReceivedMessagesShouldStayWithinTheMemoryBudget() throws Exception {
 		byte[] piece = new byte[MEGABYTE];
 		for (int i = 0; i < 6; i++) {
 			Socket link = link("x" + i + "@127.0.0.1");
@@ -231,7 +231,7 @@ class FragmentTests {
 		Socket beam = this.script.link(this.node.node().port(), "beam@127.0.0.1", "epmdtests");
 		assertThat(this.node.next()).startsWith("up");
 		write(beam, first(1, 2), one, 0, 1);
-		assertThat(this.node.next()).as("a fragment is rejected if the peer did not negotiate fragmentation")
+		assertThat(this.node.next()).as("a fragment is rejected if the sender did not negotiate fragmentation")
 			.contains("type is 131, expected 112");
 	}
 
@@ -306,7 +306,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void whenSizeLimitIsAtItsMinimumShouldDropFragmentedMessageAndKeepLink() throws Exception {
+	void nodeWithTheSmallestSizeLimitShouldDropAFragmentedMessage() throws Exception {
 		DistributionLimits least = new DistributionLimits(64 * 1024, 100, 64 * 1024, MEGABYTE, MEGABYTE, 100, 4, 16,
 				1000, 10);
 		try (TestNode c = TestNode.start(this.epmdPort, "c@127.0.0.1", (options) -> options.limits(least))) {

@@ -41,7 +41,7 @@ class HandshakeFloodTests {
 	}
 
 	@Test
-	void whenConnectionsFloodShouldLimitHandshakesAndServeLaterPeers() throws Exception {
+	void floodOfIdleConnectionsShouldNotPreventANodeFromLinking() throws Exception {
 		List<RawLink> flood = new ArrayList<>();
 		try (TestNode a = start((options) -> options.limits(LIMITS))) {
 			for (int i = 0; i < 30; i++) {
@@ -91,12 +91,12 @@ class HandshakeFloodTests {
 	}
 
 	/**
-	 * If a new connection uses the name of a linked peer, its handshake thread probes
-	 * that peer and waits for a response. When the node evicts the new connection, the
-	 * thread must stop waiting.
+	 * If a new connection uses the name of an already linked node, the handshake thread
+	 * probes the existing link and waits for a response. The thread must stop waiting
+	 * when the new connection is evicted.
 	 */
 	@Test
-	void connectionsThatReuseTheNameOfALinkedPeerShouldNotLeakThreads() throws Exception {
+	void connectionsThatReuseTheNameOfALinkedNodeShouldNotLeakThreads() throws Exception {
 		List<Thread> threads = Collections.synchronizedList(new ArrayList<>());
 		List<RawLink> claims = new ArrayList<>();
 		try (TestNode a = start((options) -> options.limits(LIMITS).links((links) -> links.useThreads((task) -> {

@@ -43,7 +43,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
- * Tests a node whose peers flood it, stall or send malformed frames.
+ * Tests how a node handles remote nodes that send too many messages, stop responding or
+ * send malformed frames.
  */
 @Timeout(60)
 class HostileLinkTests {
@@ -86,14 +87,14 @@ class HostileLinkTests {
 			link.output().writeInt(noise.length);
 			link.output().write(noise);
 			link.close();
-			assertThat(a.next()).as("the peer is reported up (seed %d)", SEED).startsWith("up");
-			assertThat(a.next()).as("the peer is reported down after sending random bytes (seed %d)", SEED)
+			assertThat(a.next()).as("the remote node is reported up (seed %d)", SEED).startsWith("up");
+			assertThat(a.next()).as("the remote node is reported down after sending random bytes (seed %d)", SEED)
 				.startsWith("down x@127.0.0.1: ");
 		}
 	}
 
 	@Test
-	void whenPeerIsSilentShouldSendKeepAlivesAndThenCloseTheLink() throws Exception {
+	void linkShouldCloseWhenTheRemoteNodeDoesNotAnswerKeepAlives() throws Exception {
 		try (TestNode a = start((options) -> options.links((links) -> links.setTickTime(Duration.ofMillis(400))));
 				RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -105,7 +106,7 @@ class HostileLinkTests {
 	}
 
 	@Test
-	void whenPeerSendsKeepAliveShouldReplyImmediately() throws Exception {
+	void nodeShouldAnswerAKeepAliveImmediately() throws Exception {
 		try (TestNode a = start((options) -> options.links((links) -> links.setTickTime(Duration.ofHours(1))));
 				RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -115,7 +116,7 @@ class HostileLinkTests {
 	}
 
 	@Test
-	void whenPeerSendsOnlyKeepAlivesShouldKeepTheLink() throws Exception {
+	void linkShouldStayUpWhenTheRemoteNodeSendsOnlyKeepAlives() throws Exception {
 		try (TestNode a = start((options) -> options.links((links) -> links.setTickTime(Duration.ofMillis(1200))));
 				RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -129,7 +130,7 @@ class HostileLinkTests {
 	}
 
 	@Test
-	void whenNodesDoNotAnswerShouldLimitConcurrentDialsAndTimeOut() throws Exception {
+	void concurrentDialsToAnUnresponsiveHostShouldBeLimited() throws Exception {
 		try (ServerSocket silent = new ServerSocket(Loopback.freePort(), 50, InetAddress.getLoopbackAddress());
 				TestNode a = start((options) -> options.limits(LIMITS)
 					.links((links) -> links.setConnectTimeout(Duration.ofMillis(1000))))) {
@@ -156,7 +157,7 @@ class HostileLinkTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void whenDialsToUnknownNodesHangShouldStillDialPreviouslyLinkedNode() throws Exception {
+	void hangingDialsToUnknownNodesShouldNotBlockADialToAKnownNode() throws Exception {
 		try (ServerSocket silent = new ServerSocket(Loopback.freePort());
 				TestNode a = start((options) -> options.limits(LIMITS)
 					.links((links) -> links.setConnectTimeout(Duration.ofMillis(3000))))) {
@@ -225,7 +226,7 @@ class HostileLinkTests {
 	}
 
 	@Test
-	void whenClusterIsOpenShouldRefuseNodeWhoseHostDoesNotMatchItsSourceAddress() throws Exception {
+	void openClusterShouldRefuseANodeWhoseNameDoesNotMatchItsSourceAddress() throws Exception {
 		try (TestNode a = start(TestNode.Options::open)) {
 			assertThatIOException()
 				.isThrownBy(() -> RawLink.open(a.node().port(), "billing-17@10.9.8.7", 77, a.name()));

@@ -103,14 +103,14 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenNodesHaveOneCookieInCommonShouldLink() throws Exception {
+	void nodesShouldLinkWhenTheyHaveOneCookieInCommon() throws Exception {
 		Cookie three = Cookie.of("three");
 		try (TestNode a = start("a", (options) -> options.cookies(ONE, three));
 				TestNode b = start("b", (options) -> options.cookies(TWO, three))) {
 			a.connect("b@127.0.0.1");
 			assertThat(a.next()).isEqualTo("up b@127.0.0.1 hidden");
-			// Each cookie is tried on a separate connection with its own thread, so the
-			// events can arrive in either order
+			// Node a opens one connection per cookie. Node b handles each connection on a
+			// separate thread, so its events can arrive in either order.
 			assertThat(List.of(b.next(), b.next())).satisfiesExactlyInAnyOrder(
 					(event) -> assertThat(event).startsWith("refused a@127.0.0.1 WRONG_COOKIE"),
 					(event) -> assertThat(event).isEqualTo("up a@127.0.0.1 hidden"));
@@ -118,7 +118,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenDialThrowsErrorShouldReportItAsFailureReason() throws Exception {
+	void errorThrownDuringADialShouldBeReportedAsTheFailureReason() throws Exception {
 		try (TestNode a = start("a", (options) -> options.links((links) -> links.followTls(() -> {
 			throw new NoClassDefFoundError("gone");
 		}))); TestNode b = start("b")) {
@@ -129,7 +129,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenTwoLiveNodesShareNameShouldRefuseTheSecondNodeWithReason() throws Exception {
+	void nodeShouldBeRefusedWhenAnotherLiveNodeHasTheSameName() throws Exception {
 		try (TestNode a = start("a");
 				TestNode first = start("b");
 				TestNode second = TestNode.create(this.epmdPort, "b@127.0.0.1", (options) -> {
@@ -149,7 +149,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenNodeRestartsWhileOldLinkIsHalfOpenShouldReplaceLink() throws Exception {
+	void halfOpenLinkShouldBeReplacedWhenTheRemoteNodeRestarts() throws Exception {
 		try (TestNode a = start("a");
 				RawLink dead = RawLink.open(a.node().port(), "b@127.0.0.1", 1234, a.name());
 				TestNode b = start("b")) {
@@ -164,7 +164,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenPeerReconnectsWithoutRestartingShouldReplaceItsUnresponsiveLink() throws Exception {
+	void unresponsiveLinkShouldBeReplacedWhenTheRemoteNodeReconnectsWithoutRestarting() throws Exception {
 		try (TestNode a = start("a"); RawLink first = RawLink.open(a.node().port(), "b@127.0.0.1", 1234, a.name())) {
 			assertThat(a.next()).as("the first link is reported up before it is replaced")
 				.isEqualTo("up b@127.0.0.1 hidden");
@@ -220,7 +220,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenStartedTwiceShouldThrow() throws Exception {
+	void startShouldThrowWhenTheNodeIsAlreadyStarted() throws Exception {
 		try (TestNode a = start("a")) {
 			assertThatIllegalStateException().isThrownBy(a.node()::start)
 				.withMessageContainingAll("'a@127.0.0.1'", "already started");
@@ -228,7 +228,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenClosedShouldEndAllThreads() throws Exception {
+	void closingANodeShouldStopAllItsThreads() throws Exception {
 		try (TestNode a = TestNode.start(this.epmdPort, "threads-a@127.0.0.1");
 				TestNode b = TestNode.start(this.epmdPort, "threads-b@127.0.0.1");
 				RawLink waiting = RawLink.connect(a.node().port())) {
@@ -245,7 +245,7 @@ class JavaLinkTests {
 	}
 
 	@Test
-	void whenIdleShouldKeepOneReaderThreadPerLinkAndOneSharedWriterThread() throws Exception {
+	void idleLinksShouldShareOneWriterThread() throws Exception {
 		try (TestNode a = start("idle-a"); TestNode b = start("idle-b"); TestNode c = start("idle-c")) {
 			for (TestNode other : List.of(b, c)) {
 				other.node().register("echo", Message::body);
@@ -277,7 +277,7 @@ class JavaLinkTests {
 
 	@Test
 	@Tag("alone")
-	void whenPeerNeverClosesShouldDelayShutdownByHalfASecondAtMost() throws Exception {
+	void shutdownShouldWaitOnlyBrieflyForAnUnresponsiveRemoteNode() throws Exception {
 		try (TestNode a = start("a");
 				TestNode b = start("b");
 				RawLink silent = RawLink.open(a.node().port(), "silent@127.0.0.1", 77, a.name())) {
@@ -289,7 +289,7 @@ class JavaLinkTests {
 			end.start();
 			assertThat(b.nextAtOnce()).startsWith("down a@127.0.0.1");
 			assertThat(end.isAlive())
-				.as("close() is still waiting for the unresponsive peer to close its end of the connection")
+				.as("close() is still waiting for the unresponsive node to close its end of the connection")
 				.isTrue();
 			end.join();
 			assertThat(Duration.ofNanos(System.nanoTime() - began)).isBetween(Duration.ofMillis(400),

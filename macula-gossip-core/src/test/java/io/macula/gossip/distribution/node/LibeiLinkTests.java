@@ -26,8 +26,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
- * Tests links to C nodes that use {@code libei}. Such a node negotiates little more than
- * plain messages, and terminates if it receives an operation that it has not negotiated.
+ * Tests links to nodes that use {@code libei}, Erlang's C library. Such a node supports
+ * few operations other than sending messages, and terminates if it receives an
+ * unsupported operation.
  */
 @Timeout(60)
 class LibeiLinkTests {
@@ -56,7 +57,7 @@ class LibeiLinkTests {
 	}
 
 	@Test
-	void callToCNodeShouldNotSendMonitorSignal() throws Exception {
+	void javaNodeShouldNotMonitorTheCalledProcessOnALibeiNode() throws Exception {
 		CompletableFuture<Term> answer = this.java.node().call(C, "server", Term.of(7), LONG);
 		GenCall call = GenCall.read(nextMessage());
 		assertThat(call).isNotNull();
@@ -66,7 +67,7 @@ class LibeiLinkTests {
 	}
 
 	@Test
-	void whenCallTimesOutOrIsCancelledShouldSendNoSignalToCNode() throws Exception {
+	void abandonedCallShouldSendNoSignalToALibeiNode() throws Exception {
 		assertThat(this.java.node().call(C, "server", Term.of(7), Duration.ofMillis(50)))
 			.failsWithin(Duration.ofSeconds(10))
 			.withThrowableThat()
@@ -78,14 +79,14 @@ class LibeiLinkTests {
 	}
 
 	@Test
-	void probeShouldReportLinkedCNodeAsAliveWithoutSendingAnything() throws Exception {
+	void probeShouldReportALibeiNodeAsAliveWithoutSendingAnything() throws Exception {
 		assertThat(this.java.node().probe(C)).isTrue();
 		assertThat(this.java.next()).isEqualTo("alive c@127.0.0.1");
 		assertThatNothingWasSent();
 	}
 
 	@Test
-	void whenCNodeIsAlreadyLinkedShouldRefuseNewConnectionWithSameName() throws Exception {
+	void newConnectionShouldBeRefusedWhenItUsesTheNameOfALinkedLibeiNode() throws Exception {
 		for (long creation : new long[] { 77, 78 }) {
 			assertThatIOException().isThrownBy(() -> RawLink.open(this.java.node().port(),
 					MemoryPeer.node(C.value(), MemoryPeer.LIBEI_FLAGS, creation), this.java.name()));

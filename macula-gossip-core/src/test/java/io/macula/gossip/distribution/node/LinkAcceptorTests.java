@@ -36,8 +36,8 @@ class LinkAcceptorTests {
 	private final AtomicInteger accepted = new AtomicInteger();
 
 	/**
-	 * Virtual threads need their own test, because interrupting a virtual thread closes
-	 * the server socket that it is blocked on.
+	 * Virtual threads need their own test, because a server socket is closed when a
+	 * virtual thread is interrupted in {@code accept()}.
 	 */
 	@Test
 	@Requires(VirtualThreads.class)

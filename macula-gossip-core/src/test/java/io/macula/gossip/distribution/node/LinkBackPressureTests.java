@@ -34,8 +34,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
- * Tests for the send queue of a link: its limits and its priorities. Also tests which
- * activity of a peer counts as a response to a liveness probe.
+ * Tests the limits and priorities of a link's send queue. Also tests that a liveness
+ * probe succeeds when the remote node sends or reads any data.
  */
 @Timeout(60)
 class LinkBackPressureTests {
@@ -46,7 +46,7 @@ class LinkBackPressureTests {
 			8 * 1024 * 1024, 10, 4, 16, 10, 10);
 
 	@Test
-	void whenPeerStopsReadingShouldRefuseSendsWithoutClosingLink() throws Exception {
+	void sendShouldBeRefusedWhileTheRemoteNodeIsNotReading() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS)); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
 			NodeName peer = NodeName.of(NAME);
@@ -68,7 +68,7 @@ class LinkBackPressureTests {
 	}
 
 	@Test
-	void linkShouldCloseWhenPeerKeepsSendingButNeverReads() throws Exception {
+	void linkShouldCloseWhenTheRemoteNodeKeepsSendingButNeverReads() throws Exception {
 		try (TestNode a = start((options) -> options.links((links) -> links.setTickTime(Duration.ofMillis(400))));
 				RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -76,7 +76,7 @@ class LinkBackPressureTests {
 			while (a.node().send(NodeName.of(NAME), "anyone", message)) {
 				link.output().writeInt(0);
 			}
-			Awaitility.await("the node closes the link to the peer that does not read").until(() -> {
+			Awaitility.await("the node closes the link to the remote node that does not read").until(() -> {
 				try {
 					link.output().writeInt(0);
 				}
@@ -90,7 +90,7 @@ class LinkBackPressureTests {
 	}
 
 	@Test
-	void whenPeerNeverReadsRepliesShouldCloseLinkOnceSendQueueIsFull() throws Exception {
+	void linkShouldCloseWhenUnreadRepliesFillTheSendQueue() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS)); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
 			assertThatIOException().isThrownBy(() -> sendRequestsWithoutReading(link));
@@ -99,7 +99,7 @@ class LinkBackPressureTests {
 	}
 
 	@Test
-	void whenPeerNeverReadsRepliesShouldCloseLinkOnceSharedMemoryBudgetIsExhausted() throws Exception {
+	void linkShouldCloseWhenUnreadRepliesExhaustTheMemoryBudget() throws Exception {
 		DistributionLimits wide = new DistributionLimits(1024 * 1024, 100, 1024 * 1024 * 1024, 1024 * 1024, 256 * 1024,
 				10, 4, 16, 10, 10);
 		try (TestNode a = start((options) -> options.limits(wide)); RawLink link = open(a)) {
@@ -111,7 +111,7 @@ class LinkBackPressureTests {
 	}
 
 	@Test
-	void whenMessageExceedsSizeLimitShouldRefuseItAndKeepLink() throws Exception {
+	void oversizedMessageShouldBeRefusedWithoutClosingTheLink() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS)); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
 			NodeName peer = NodeName.of(NAME);
@@ -131,7 +131,7 @@ class LinkBackPressureTests {
 	}
 
 	@Test
-	void whenDataIsQueuedShouldSendControlFramesFirst() throws Exception {
+	void controlFramesShouldOvertakeQueuedDataFrames() throws Exception {
 		try (TestNode a = start((options) -> {
 		}); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -151,7 +151,7 @@ class LinkBackPressureTests {
 				}
 			}
 			assertThat(small)
-				.as("no data frame is sent between the two high-priority frames (the probe and the state message)")
+				.as("the two high-priority frames are sent with no data frame between them")
 				.containsExactly(small.get(0), small.get(0) + 1);
 			assertThat(small.get(0)).isLessThan(sent - 10);
 		}
@@ -189,7 +189,7 @@ class LinkBackPressureTests {
 	}
 
 	@Test
-	void probeShouldSucceedWhenPeerSendsAnyData() throws Exception {
+	void probeShouldSucceedWhenTheRemoteNodeSendsAnyData() throws Exception {
 		try (TestNode a = start((options) -> {
 		}); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -201,7 +201,7 @@ class LinkBackPressureTests {
 	}
 
 	@Test
-	void probeShouldSucceedWhenPeerReadsQueuedData() throws Exception {
+	void probeShouldSucceedWhenTheRemoteNodeReadsQueuedData() throws Exception {
 		try (TestNode a = start((options) -> {
 		}); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
@@ -214,7 +214,8 @@ class LinkBackPressureTests {
 	}
 
 	/**
-	 * Send until the send queue stays full, and return the number of messages accepted.
+	 * Send the message repeatedly until the send queue stays full, and return the number
+	 * of successful sends.
 	 */
 	private static int fill(TestNode node, BinaryTerm message) throws Exception {
 		int sent = 0;

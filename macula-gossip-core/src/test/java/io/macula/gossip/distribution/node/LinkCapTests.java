@@ -32,8 +32,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
- * Tests the limits on links, pending calls and handshake time. Also tests that a peer
- * cannot interfere with a call to a different peer.
+ * Tests the limits on links, pending calls and handshake time. Also tests that a third
+ * node cannot interfere with a call between two nodes.
  */
 @Tag("once")
 @Timeout(60)
@@ -86,11 +86,11 @@ class LinkCapTests {
 	}
 
 	/**
-	 * Node a accepts both a secret cookie and the publicly known cookie, as nodes do
-	 * while a secret is being introduced to a cluster that had none.
+	 * The node under test accepts both a secret cookie and the publicly known cookie.
+	 * Nodes are configured this way while an open cluster migrates to a secret.
 	 */
 	@Test
-	void nodeWithoutASecretCookieShouldBeRefusedIfItsHostDoesNotMatchItsSourceAddress() throws Exception {
+	void nodeUsingThePublicCookieShouldBeRefusedWhenItsNameDoesNotMatchItsAddress() throws Exception {
 		Cookies both = new Cookies(List.of(TestNode.COOKIE), List.of(Cookie.WELL_KNOWN));
 		try (TestNode a = TestNode.start(this.epmdPort, "a@127.0.0.1", (options) -> options.cookies(both));
 				TestNode guest = startPeer("guest@127.0.0.1", Cookie.WELL_KNOWN);
@@ -111,14 +111,14 @@ class LinkCapTests {
 	}
 
 	@Test
-	void whenAtPendingCallLimitShouldRefuseMoreCalls() throws Exception {
+	void newCallShouldBeRefusedWhenTooManyCallsArePending() throws Exception {
 		try (TestNode a = start(10, 2); RawLink b = open(a, "b")) {
 			assertThat(a.next()).startsWith("up b@127.0.0.1");
 			CompletableFuture<Term> first = call(a, Duration.ofMillis(500));
 			CompletableFuture<Term> second = call(a, Duration.ofSeconds(50));
 			assertCallFails(call(a, Duration.ofSeconds(50)), CallException.Reason.TOO_MANY);
 			assertCallFails(first, CallException.Reason.TIMED_OUT);
-			assertThat(call(a, Duration.ofSeconds(50))).as("a new call is accepted after the first one has timed out")
+			assertThat(call(a, Duration.ofSeconds(50))).as("a new call is accepted after a pending call has timed out")
 				.isNotDone();
 			assertThat(second).isNotDone();
 		}

@@ -89,7 +89,7 @@ public final class LinkEvents implements DistributionListener {
 
 	/**
 	 * Return the next event.
-	 * @return the event, or {@code nothing} if there is none within 15 s
+	 * @return the event, or the string {@code "nothing"} if no event arrives within 15 s
 	 */
 	public String next() throws InterruptedException {
 		return next(Duration.ofSeconds(15));
@@ -98,7 +98,8 @@ public final class LinkEvents implements DistributionListener {
 	/**
 	 * Return the next event.
 	 * @param timeout how long to wait
-	 * @return the event, or {@code nothing} if there is none in time
+	 * @return the event, or the string {@code "nothing"} if no event arrives before the
+	 * timeout
 	 */
 	String next(Duration timeout) throws InterruptedException {
 		String event = this.events.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);

@@ -61,7 +61,7 @@ class LinkMemoryTests {
 	private final BlockingQueue<Runnable> handlers = new LinkedBlockingQueue<>();
 
 	@Test
-	void whenManyLinksSendIncompleteFramesShouldBoundMemoryAndKeepLinks() throws Exception {
+	void incompleteFramesOnManyLinksShouldStayWithinTheMemoryBudget() throws Exception {
 		List<RawLink> links = new ArrayList<>();
 		byte[] frame = Frames.sendToName(SENDER, "nobody", BinaryTerm.of(new byte[FRAME - 100]));
 		try (TestNode a = start((options) -> options.limits(LIMITS))) {
@@ -90,7 +90,7 @@ class LinkMemoryTests {
 	}
 
 	@Test
-	void whenLinksCloseMidFrameShouldReleaseTheirMemory() throws Exception {
+	void memoryForAnIncompleteFrameShouldBeReleasedWhenTheLinkCloses() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS))) {
 			ByteBudget incoming = a.node().memory().incoming();
 			for (int i = 0; i < 30; i++) {
@@ -211,7 +211,7 @@ class LinkMemoryTests {
 	}
 
 	@Test
-	void whenLinkClosesMidFrameShouldNotRetainFrameBuffer() throws Exception {
+	void bufferOfAnIncompleteFrameShouldBeGarbageCollectedAfterTheLinkCloses() throws Exception {
 		AtomicReference<WeakReference<byte[]>> array = new AtomicReference<>();
 		InputStream input = new InputStream() {
 
@@ -250,7 +250,7 @@ class LinkMemoryTests {
 	}
 
 	@Test
-	void whenMessageExceedsLimitShouldSkipItAndKeepReading() throws Exception {
+	void linkShouldKeepReadingAfterAnOversizedMessage() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS));
 				RawLink link = RawLink.open(a.node().port(), "x@127.0.0.1", 77, a.name())) {
 			link.write(new byte[FRAME + 1]);

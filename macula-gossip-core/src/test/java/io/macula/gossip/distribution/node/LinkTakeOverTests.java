@@ -51,8 +51,8 @@ class LinkTakeOverTests {
 	}
 
 	/**
-	 * An unresponsive link may belong to a live node that is only paused, so an
-	 * unauthenticated connection must not be able to close that link.
+	 * A link can be unresponsive merely because the remote node is paused. An
+	 * unauthenticated connection must therefore not be able to close the link.
 	 */
 	@ParameterizedTest
 	@ValueSource(ints = { WireScript.CREATION, OTHER_CREATION })

@@ -38,7 +38,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void whenAddressIsAtQuotaShouldEvictItsOldestConnectionAfterGracePeriod() {
+	void oldestConnectionShouldBeEvictedWhenItsAddressExceedsTheQuota() {
 		FakeSocket oldest = from("10.0.0.1");
 		this.permits.tryAcquire(oldest);
 		advanceMillis(60);
@@ -58,7 +58,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void whenAllPermitsAreTakenShouldEvictConnectionOfAddressWithMostPermits() {
+	void busiestAddressShouldLoseAConnectionWhenAllPermitsAreTaken() {
 		this.permits.tryAcquire(from("10.0.0.3"));
 		FakeSocket oldest = from("10.0.0.1");
 		this.permits.tryAcquire(oldest);
@@ -157,7 +157,7 @@ class PendingHandshakesTests {
 		assertThat(this.permits.tryAcquire(from("10.0.0.4"))).isTrue();
 		assertThat(this.permits.tryAcquire(from("10.0.0.5"))).isTrue();
 		assertThat(this.permits.tryAcquire(from("10.0.0.6")))
-			.as("a new address is admitted at the expense of an address that holds two permits")
+			.as("a new address takes a permit from an address that holds two permits")
 			.isTrue();
 		assertThat(this.permits.tryAcquire(from("10.0.0.7"))).isFalse();
 	}

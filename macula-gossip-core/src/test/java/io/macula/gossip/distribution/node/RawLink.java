@@ -29,8 +29,8 @@ import io.macula.gossip.etf.TermDecoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fake peer on a plain socket. After the handshake, the test reads and writes the
- * frames itself.
+ * A fake remote node that connects to a real node over a plain socket. After the
+ * handshake, the test reads and writes the frames directly.
  */
 final class RawLink implements AutoCloseable {
 
@@ -45,12 +45,12 @@ final class RawLink implements AutoCloseable {
 	}
 
 	/**
-	 * Connect to a node and do the handshake.
-	 * @param port the port of the node
-	 * @param name the name to use
-	 * @param creation the Erlang creation number to send, which identifies one start of a
-	 * node
-	 * @param peer the name of the node
+	 * Connect to a real node and complete the handshake.
+	 * @param port the TCP port of the real node
+	 * @param name the fake node's name, as {@code name@host}
+	 * @param creation the fake node's creation number, which Erlang uses to detect
+	 * restarts
+	 * @param peer the name of the real node
 	 * @return the link
 	 */
 	static RawLink open(int port, String name, long creation, NodeName peer) throws IOException {
@@ -58,10 +58,10 @@ final class RawLink implements AutoCloseable {
 	}
 
 	/**
-	 * Connect to a node and do the handshake.
-	 * @param port the port of the node
-	 * @param self the name, flags and Erlang creation number that the fake peer sends
-	 * @param peer the name of the node
+	 * Connect to a real node and complete the handshake.
+	 * @param port the TCP port of the real node
+	 * @param self the name, flags and Erlang creation number that the fake node sends
+	 * @param peer the name of the real node
 	 * @return the link
 	 */
 	static RawLink open(int port, HandshakeNode self, NodeName peer) throws IOException {
@@ -69,10 +69,10 @@ final class RawLink implements AutoCloseable {
 	}
 
 	/**
-	 * Connect to a node and do the handshake.
-	 * @param port the port of the node
-	 * @param self the name, flags and Erlang creation number that the fake peer sends
-	 * @param peer the name of the node
+	 * Connect to a real node and complete the handshake.
+	 * @param port the TCP port of the real node
+	 * @param self the name, flags and Erlang creation number that the fake node sends
+	 * @param peer the name of the real node
 	 * @param cookie the cookie to authenticate with
 	 * @return the link
 	 */
@@ -87,7 +87,7 @@ final class RawLink implements AutoCloseable {
 
 	/**
 	 * Connect to a node without starting the handshake.
-	 * @param port the port of the node
+	 * @param port the TCP port of the real node
 	 * @return the connection
 	 */
 	static RawLink connect(int port) throws IOException {
@@ -97,8 +97,9 @@ final class RawLink implements AutoCloseable {
 	}
 
 	/**
-	 * Return the details that the node sent in the handshake.
-	 * @return the details, or {@code null} if there was no handshake
+	 * Return the name, flags and creation number that the real node sent in the
+	 * handshake.
+	 * @return the real node's details, or {@code null} if there was no handshake
 	 */
 	@Nullable HandshakeNode peer() {
 		return this.peer;
@@ -113,7 +114,7 @@ final class RawLink implements AutoCloseable {
 	}
 
 	/**
-	 * Return the next message, skipping ticks.
+	 * Return the next message, skipping keep-alives.
 	 * @return the message
 	 */
 	ControlMessage read() throws IOException {
@@ -132,10 +133,10 @@ final class RawLink implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until the node has read everything written so far. This method sends a monitor
-	 * request for an unregistered name, and waits for the exit signal that the node sends
-	 * in reply. A keep-alive tick cannot serve as the request, because the node does not
-	 * reply to every tick and also sends ticks unprompted.
+	 * Wait until the real node has read everything written so far. This method asks to
+	 * monitor a process that does not exist, and waits for the error reply. A keep-alive
+	 * would not work here, because the real node does not answer every keep-alive and
+	 * also sends its own.
 	 */
 	void awaitRead() throws IOException {
 		AtomTerm node = AtomTerm.of(this.self.name().value());
@@ -148,8 +149,9 @@ final class RawLink implements AutoCloseable {
 
 	/**
 	 * Send only the first handshake message, which carries the node name.
-	 * @param name the name
-	 * @param creation the Erlang creation number, which identifies one start of a node
+	 * @param name the fake node's name, as {@code name@host}
+	 * @param creation the fake node's creation number, which Erlang uses to detect
+	 * restarts
 	 */
 	void sendName(String name, int creation) throws IOException {
 		byte[] bytes = name.getBytes(StandardCharsets.US_ASCII);

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SimultaneousConnectTests {
 
 	@Test
-	void whenJavaNodesConnectSimultaneouslyShouldHaveOneLink() throws Exception {
+	void twoJavaNodesShouldFormOneLinkWhenTheyConnectSimultaneously() throws Exception {
 		int epmdPort = Loopback.freePort();
 		try (TestNode a = TestNode.start(epmdPort, "a@127.0.0.1");
 				TestNode b = TestNode.start(epmdPort, "b@127.0.0.1")) {
@@ -46,7 +46,7 @@ class SimultaneousConnectTests {
 	@RequiresBeam
 	@ParameterizedTest
 	@ValueSource(strings = { "a@127.0.0.1", "z@127.0.0.1" })
-	void whenErlangAndJavaConnectSimultaneouslyShouldHaveOneLink(String name) throws Exception {
+	void erlangAndJavaNodesShouldFormOneLinkWhenTheyConnectSimultaneously(String name) throws Exception {
 		int epmdPort = Loopback.freePort();
 		try (TestNode java = TestNode.start(epmdPort, name);
 				BeamNode beam = BeamNode.start(epmdPort, "-name", "m@127.0.0.1", "-start_epmd", "false")) {
@@ -67,7 +67,7 @@ class SimultaneousConnectTests {
 	}
 
 	@Test
-	void whenManyNodesConnectSimultaneouslyShouldHaveOneLinkPerPair() throws Exception {
+	void eachPairOfNodesShouldFormOneLinkWhenManyNodesConnectSimultaneously() throws Exception {
 		int epmdPort = Loopback.freePort();
 		List<TestNode> nodes = new ArrayList<>();
 		try {

@@ -16,13 +16,14 @@ import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.net.ListeningScope;
 
 /**
- * A {@link DistributionNode} on 127.0.0.1 that records its events. It uses the test's own
- * EPMD port, and serves EPMD there if no other process does.
+ * A {@link DistributionNode} on 127.0.0.1 that records its events. The node uses an EPMD
+ * (Erlang port mapper) port chosen by the test. If that port is free, the node runs its
+ * own EPMD server on it.
  */
 public final class TestNode implements AutoCloseable {
 
 	/**
-	 * The cookie of the BEAM nodes that tests start.
+	 * The default cookie of the Java and Erlang nodes in these tests.
 	 */
 	public static final Cookie COOKIE = Cookie.of("epmdtests");
 
@@ -71,7 +72,7 @@ public final class TestNode implements AutoCloseable {
 
 	/**
 	 * Return the next event.
-	 * @return the event, or {@code nothing} if there is none in time
+	 * @return the event, or the string {@code "nothing"} if no event arrives in time
 	 */
 	String next() throws InterruptedException {
 		return this.events.next();
@@ -80,7 +81,7 @@ public final class TestNode implements AutoCloseable {
 	/**
 	 * Return the next event, waiting at most one second. Use this method to assert that
 	 * the node reports an event immediately, not after a timeout.
-	 * @return the event, or {@code nothing} if there is none in time
+	 * @return the event, or the string {@code "nothing"} if no event arrives in time
 	 */
 	String nextAtOnce() throws InterruptedException {
 		return this.events.next(Duration.ofSeconds(1));

@@ -57,7 +57,7 @@ class TlsLinkTests {
 	}
 
 	@Test
-	void whenBothNodesUseTlsShouldLinkAndDeliverLargeCalls() throws Exception {
+	void callWithALargePayloadShouldSucceedOverTls() throws Exception {
 		try (TestNode a = tls(JAVA); TestNode b = tls(BEAM)) {
 			a.connect(BEAM);
 			assertThat(a.next()).isEqualTo("up b@127.0.0.1 hidden");
@@ -84,7 +84,7 @@ class TlsLinkTests {
 	}
 
 	@Test
-	void whenPeerIsSilentShouldCloseTheLink() throws Exception {
+	void tlsLinkShouldCloseWhenTheRemoteNodeSendsNothing() throws Exception {
 		try (TestNode a = TestNode.start(this.epmdPort, JAVA, (options) -> options.links((links) -> {
 			links.useTls(tls());
 			links.setTickTime(Duration.ofMillis(400));
@@ -104,7 +104,7 @@ class TlsLinkTests {
 	}
 
 	@Test
-	void whenHostVerificationIsOnAndCertificatesMatchShouldLink() throws Exception {
+	void hostVerificationShouldAcceptCertificatesThatMatchTheirHosts() throws Exception {
 		try (TestNode a = tls(JAVA, "node", true); TestNode b = tls("b@localhost", "node", true)) {
 			a.connect("b@localhost");
 			assertThat(a.next()).isEqualTo("up b@localhost hidden");
@@ -134,7 +134,7 @@ class TlsLinkTests {
 	}
 
 	@Test
-	void whenTlsContextIsReplacedShouldUseItForNewLinksAndKeepExistingLinks(@TempDir Path later) throws Exception {
+	void replacingTheTlsContextShouldAffectOnlyNewLinks(@TempDir Path later) throws Exception {
 		TestCertificates renewed = TestCertificates.create(later);
 		AtomicReference<LinkTls> current = new AtomicReference<>(tls());
 		try (TestNode a = TestNode.start(this.epmdPort, JAVA,
@@ -173,7 +173,7 @@ class TlsLinkTests {
 	@RequiresBeam
 	@ParameterizedTest
 	@CsvSource({ "tlsv1.2, false", "tlsv1.3, false", "tlsv1.2, true", "tlsv1.3, true" })
-	void whenErlangUsesTlsShouldLinkInEitherDirection(String version, boolean verifyHost) throws Exception {
+	void erlangAndJavaNodesShouldLinkOverTlsInEitherDirection(String version, boolean verifyHost) throws Exception {
 		// Both node names use localhost, because OTP matches the host only against a
 		// certificate's DNS names, never against its IP addresses
 		try (TestNode java = tls("java@localhost", "node", verifyHost);

@@ -28,8 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a node sends type information only to peers that negotiated it in the
- * handshake.
+ * Tests that a node sends type information only to remote nodes that advertised support
+ * for type information in the handshake.
  */
 @Timeout(60)
 class TypedLinkTests {
@@ -39,8 +39,8 @@ class TypedLinkTests {
 	private static final Duration LONG = Duration.ofSeconds(10);
 
 	/**
-	 * The handshake flag for typed messages. Its value must never change, because nodes
-	 * of other versions rely on it.
+	 * The handshake flag for messages that carry type information. Its value must never
+	 * change, because nodes of other versions rely on it.
 	 */
 	private static final long TYPED = 1L << 61;
 

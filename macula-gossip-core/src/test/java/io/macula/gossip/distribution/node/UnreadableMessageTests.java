@@ -38,7 +38,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests messages that are too large or contain an unknown term type, such as an OTP 29
- * record. The node drops only that message, and any call that waits for it fails.
+ * record. The receiving node drops such a message but keeps the link. If the message is a
+ * request or a response, the call fails.
  */
 @Timeout(60)
 class UnreadableMessageTests {
@@ -72,7 +73,7 @@ class UnreadableMessageTests {
 	}
 
 	@Test
-	void whenMessageIsUnreadableShouldCountItAsDroppedAndKeepLink() throws Exception {
+	void unreadableMessageShouldBeDroppedWithoutClosingTheLink() throws Exception {
 		this.link.write(frameWithUnknownTag(Term.of(7)));
 		Awaitility.await("the unreadable message counts as dropped")
 			.until(() -> this.java.node().droppedMessages() == 1);
@@ -80,7 +81,7 @@ class UnreadableMessageTests {
 	}
 
 	@Test
-	void whenRequestIsUnreadableShouldFailCallAtOnce() throws Exception {
+	void callShouldFailImmediatelyWhenItsRequestIsUnreadable() throws Exception {
 		this.link.write(Frames.monitor(SENDER, AtomTerm.of("here"), REFERENCE));
 		this.link.write(frameWithUnknownTag(GenCall.message(SENDER, REFERENCE, BinaryTerm.of(new byte[10_000]))));
 		byte[] expectedExit = Frames.monitorExit(AtomTerm.of("here"), SENDER, REFERENCE, Delivery.REQUEST_UNREADABLE);
@@ -88,7 +89,7 @@ class UnreadableMessageTests {
 	}
 
 	@Test
-	void whenRequestIsTooLargeShouldFailCallAtOnce() throws Exception {
+	void callShouldFailImmediatelyWhenItsRequestIsTooLarge() throws Exception {
 		this.link.write(Frames.monitor(SENDER, AtomTerm.of("here"), REFERENCE));
 		this.link.write(Frames.sendToName(SENDER, "here", GenCall.message(SENDER, REFERENCE, TOO_LARGE)));
 		byte[] expectedExit = Frames.monitorExit(AtomTerm.of("here"), SENDER, REFERENCE,
@@ -97,19 +98,19 @@ class UnreadableMessageTests {
 	}
 
 	@Test
-	void whenResponseIsUnreadableShouldFailCall() throws Exception {
+	void callShouldFailWhenItsResponseIsUnreadable() throws Exception {
 		assertUnreadableResponseFailsCall(Term.of(8), "unknown tag 67",
 				(reply) -> reply[reply.length - 2] = UNKNOWN_TAG);
 	}
 
 	@Test
-	void whenResponseIsTooLargeShouldFailCall() throws Exception {
+	void callShouldFailWhenItsResponseIsTooLarge() throws Exception {
 		assertUnreadableResponseFailsCall(TOO_LARGE, "more than the limit", (reply) -> {
 		});
 	}
 
 	@Test
-	void whenSpawnRequestIsTooLargeShouldRefuseAtOnce() throws Exception {
+	void oversizedSpawnRequestShouldBeRefusedImmediately() throws Exception {
 		TupleTerm request = TupleTerm.of(IntegerTerm.of(Operation.SPAWN_REQUEST), REFERENCE, SENDER, SENDER,
 				TupleTerm.of(AtomTerm.of("m"), AtomTerm.of("f"), Term.of(1)), ListTerm.of());
 		this.link.write(ControlMessage.write(request, TOO_LARGE));

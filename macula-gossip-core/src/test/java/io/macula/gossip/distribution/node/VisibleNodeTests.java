@@ -54,7 +54,7 @@ class VisibleNodeTests {
 	}
 
 	@Test
-	void erlangShouldListAndMonitorJavaNodeAsVisible() throws Exception {
+	void erlangShouldTreatTheJavaNodeAsAVisibleNode() throws Exception {
 		assertThat(this.b.eval("lists:sort(nodes())")).isEqualTo("['c@127.0.0.1','java@127.0.0.1']");
 		assertThat(this.b.eval("nodes(hidden)")).isEqualTo("[]");
 		this.b.eval("net_kernel:monitor_nodes(true)");
