@@ -30,8 +30,9 @@ class ControlMessageFuzzTests {
 	private static final ParserCost COST = new ParserCost(ControlMessageFuzzTests.class, 400);
 
 	/**
-	 * The parser's allocation limit grows with the input length. Each compressed term
-	 * counts as this many extra input bytes, to allow for decompressing it.
+	 * The test limits the parser's memory use in proportion to the input length.
+	 * Decompression needs extra memory, so the test adds this many bytes to the input
+	 * length for each compressed term.
 	 */
 	private static final long INFLATED = 2L * LIMITS.bytes() / 400 + LIMITS.elements();
 

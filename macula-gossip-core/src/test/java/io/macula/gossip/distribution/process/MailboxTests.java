@@ -89,7 +89,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void whenExecutorRejectsTasksShouldDropMessagesUntilItAcceptsTasksAgain() {
+	void mailboxShouldDropMessagesOnlyWhileTheExecutorRejectsTasks() {
 		boolean[] rejecting = { true };
 		Mailbox mailbox = mailbox((task) -> {
 			if (rejecting[0]) {
