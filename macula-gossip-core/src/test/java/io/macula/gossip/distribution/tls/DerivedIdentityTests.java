@@ -32,7 +32,7 @@ class DerivedIdentityTests {
 	}
 
 	@Test
-	void whenCertificateIsDerivedFromADifferentCookieShouldNotTrustIt() throws GeneralSecurityException {
+	void certificateDerivedFromADifferentCookieShouldNotBeTrusted() throws GeneralSecurityException {
 		DerivedTrustManager trust = new DerivedTrustManager(List.of(DerivedIdentity.of(COOKIE)));
 		X509Certificate[] own = { DerivedIdentity.of(COOKIE).certificate() };
 		X509Certificate[] other = { DerivedIdentity.of(Cookie.of("other")).certificate(), own[0] };
