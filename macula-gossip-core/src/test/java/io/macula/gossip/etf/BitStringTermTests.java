@@ -37,7 +37,7 @@ class BitStringTermTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { -1, 0, 8 })
-	void whenTheNumberOfBitsIsOutOfRangeShouldRefuseIt(int bits) {
+	void shouldRejectABitCountThatIsOutOfRange(int bits) {
 		assertThatIllegalArgumentException().isThrownBy(() -> BitStringTerm.of(new byte[1], bits))
 			.withMessageContainingAll("1 to 7", "not " + bits);
 	}

@@ -45,7 +45,7 @@ final class ErlangPeer implements Closeable {
 	/**
 	 * Start an Erlang VM.
 	 * @param directory the working directory
-	 * @return the running peer
+	 * @return the running VM
 	 * @throws IOException if the directory cannot be written
 	 */
 	static ErlangPeer start(Path directory) throws IOException {

@@ -20,7 +20,7 @@ class IdentifierTermTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { -1, 0x1_0000_0000L })
-	void whenFieldIsOutsideUnsigned32BitRangeShouldRefuseIt(long number) {
+	void constructorsShouldRejectNumbersOutsideTheUnsigned32BitRange(long number) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new PidTerm(NODE, number, 0, 0))
 			.withMessage("The id of a pid is " + number + "; it must be from 0 to 4294967295");
 		assertThatIllegalArgumentException().isThrownBy(() -> new PidTerm(NODE, 0, number, 0));
@@ -48,13 +48,13 @@ class IdentifierTermTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { -1, 256 })
-	void whenAnArityIsOutOfRangeShouldRefuseIt(int arity) {
+	void exportTermShouldRejectAnArityThatIsOutOfRange(int arity) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new ExportTerm(NODE, NODE, arity))
 			.withMessage("A function takes 0 to 255 arguments, not " + arity);
 	}
 
 	@Test
-	void pidsAndPortsFromDifferentIncarnationsOfANodeShouldNotBeEqual() {
+	void identifiersWithDifferentCreationNumbersShouldNotBeEqual() {
 		assertThat(new PidTerm(NODE, 1, 2, 3)).isEqualTo(new PidTerm(NODE, 1, 2, 3))
 			.isNotEqualTo(new PidTerm(NODE, 1, 2, 4));
 		assertThat(new PortTerm(NODE, -1, 3)).isEqualTo(new PortTerm(NODE, -1, 3))

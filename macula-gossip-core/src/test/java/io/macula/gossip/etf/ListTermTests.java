@@ -26,7 +26,7 @@ class ListTermTests {
 	}
 
 	@Test
-	void whenTailIsAListShouldAppendItsElements() {
+	void withTailShouldConcatenateTheListsWhenTheTailIsAList() {
 		assertThat(ListTerm.withTail(List.of(ONE), ListTerm.of(TWO, THREE))).isEqualTo(ListTerm.of(ONE, TWO, THREE));
 		assertThat(ListTerm.withTail(List.of(ONE), ListTerm.EMPTY)).isEqualTo(ListTerm.of(ONE));
 		assertThat(ListTerm.withTail(List.of(ONE), ListTerm.withTail(List.of(TWO), THREE)))
@@ -47,7 +47,7 @@ class ListTermTests {
 	}
 
 	@Test
-	void whenListHasTailButNoElementsShouldRefuseIt() {
+	void shouldRejectAListThatHasATailButNoElements() {
 		assertThatIllegalArgumentException().isThrownBy(() -> ListTerm.withTail(List.of(), ONE));
 	}
 

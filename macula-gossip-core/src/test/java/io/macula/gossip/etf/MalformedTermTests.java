@@ -83,7 +83,7 @@ class MalformedTermTests {
 	}
 
 	@Test
-	void whenCompressedTermExceedsDeclaredSizeShouldRefuseIt() {
+	void decoderShouldRejectACompressedTermThatExceedsItsDeclaredSize() {
 		String hex = "83 50 00 00 00 f5 78 9c cb 61 60 60 b0 49 61 60 4c 1c 49 38 0b 00 aa 76 2f 7b";
 		assertThatExceptionOfType(MalformedTermException.class).isThrownBy(() -> this.decoder.decode(HEX.parseHex(hex)))
 			.withMessageEndingWith("a compressed term announces 245 bytes and does not end after them");
@@ -97,7 +97,7 @@ class MalformedTermTests {
 	}
 
 	@Test
-	void whenErrorIsInsideCompressedTermShouldReportOffsetInInflatedData() {
+	void errorInACompressedTermShouldReportTheOffsetInTheDecompressedData() {
 		byte[] bytes = Deflated.term(new byte[] { Tag.SMALL_TUPLE_EXT, 1, 0 });
 		assertThatExceptionOfType(MalformedTermException.class).isThrownBy(() -> this.decoder.decode(bytes))
 			.withMessageContainingAll("byte 2 of what was inflated", "unknown tag 0");
@@ -107,7 +107,7 @@ class MalformedTermTests {
 	}
 
 	@Test
-	void whenEncodedErlangFunctionDeclaresTheWrongSizeShouldRejectIt() {
+	void decoderShouldRejectAnErlangFunctionThatDeclaresTheWrongSize() {
 		String hex = "83 70 00 00 00 36 02" + " 11".repeat(16)
 				+ " 00 00 00 07 00 00 00 00 77 01 6d 61 07 62 00 32 9b 0d 58 77 01 6e 00 00 00 09 00 00 00 00 00 00 00 00";
 		assertThatExceptionOfType(MalformedTermException.class).isThrownBy(() -> this.decoder.decode(HEX.parseHex(hex)))

@@ -23,7 +23,7 @@ class MapTermTests {
 	private static final Term ONE = IntegerTerm.of(1);
 
 	@Test
-	void mapShouldKeepInsertionOrderButIgnoreItInEquals() {
+	void insertionOrderShouldAffectIterationButNotEquality() {
 		MapTerm term = map(B, ONE, A, B);
 		assertThat(term).isEqualTo(map(A, B, B, ONE)).hasSameHashCodeAs(map(A, B, B, ONE));
 		assertThat(term.entries()).containsExactly(Map.entry(B, ONE), Map.entry(A, B));

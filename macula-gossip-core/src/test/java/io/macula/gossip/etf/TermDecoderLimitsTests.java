@@ -27,8 +27,9 @@ class TermDecoderLimitsTests {
 	private static final TermLimits GENEROUS = new TermLimits(TermLimits.MAX_DEPTH, Integer.MAX_VALUE,
 			TermLimits.MAX_BYTES);
 
-	// A thread stack size that must be enough for the deepest term: 1 KiB per nesting
-	// level (see TermLimits), plus 192 KiB for the pages that the JVM reserves
+	// The most deeply nested term must fit in a thread stack of this size. The size
+	// allows 1 KiB per nesting level (see TermLimits), plus 192 KiB that the JVM
+	// reserves.
 	private static final int SMALL_STACK = TermLimits.MAX_DEPTH * 1024 + 192 * 1024;
 
 	private static final String FUNCTION = "70" + "%08x" + "00".repeat(21) + "00000001" + "7700" + "6100" + "6100"
@@ -36,7 +37,7 @@ class TermDecoderLimitsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "6801", "6900000001", "6c00000001", "7400000001" + "6101" })
-	void whenTermIsNestedDeeperThanTheLimitShouldRejectIt(String opening) throws MalformedTermException {
+	void decoderShouldRejectATermThatExceedsTheDepthLimit(String opening) throws MalformedTermException {
 		TermDecoder decoder = new TermDecoder(new TermLimits(3, 100, 1000));
 		assertThatExceptionOfType(MalformedTermException.class)
 			.isThrownBy(() -> decoder.decode(HEX.parseHex("83" + opening.repeat(4) + "6a".repeat(8))))
@@ -55,7 +56,7 @@ class TermDecoderLimitsTests {
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "6803616161616161", "6c000000026161616161616a", "740000000261016a61026a", "6b00050102030405" })
-	void whenATermHasMoreElementsThanTheLimitShouldRefuseIt(String hex) {
+	void decoderShouldRejectATermThatExceedsTheElementLimit(String hex) {
 		TermDecoder decoder = new TermDecoder(new TermLimits(3, 3, 1000));
 		assertThatExceptionOfType(MalformedTermException.class)
 			.isThrownBy(() -> decoder.decode(HEX.parseHex("83" + hex)))
@@ -63,7 +64,7 @@ class TermDecoderLimitsTests {
 	}
 
 	@Test
-	void whenATermTakesMoreBytesThanTheLimitShouldRefuseIt() throws MalformedTermException {
+	void decoderShouldRejectATermThatExceedsTheSizeLimit() throws MalformedTermException {
 		TermDecoder decoder = new TermDecoder(new TermLimits(3, 10, 8));
 		assertThat(decoder.decode(ByteBuffer.wrap(HEX.parseHex("836d000000020102" + "6a6a")))).isNotNull();
 		assertThatExceptionOfType(MalformedTermException.class)
@@ -72,7 +73,7 @@ class TermDecoderLimitsTests {
 	}
 
 	@Test
-	void whenACompressedTermIsLargerThanTheLimitShouldRefuseIt() {
+	void decoderShouldRejectACompressedTermThatExpandsBeyondTheSizeLimit() {
 		byte[] bomb = Deflated.term(TermEncoder.encode(BinaryTerm.of(new byte[100_000])));
 		assertThatExceptionOfType(MalformedTermException.class)
 			.isThrownBy(() -> new TermDecoder(new TermLimits(3, 10, 1000)).decode(bomb))
@@ -81,7 +82,7 @@ class TermDecoderLimitsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "69", "6c", "74", "6d", "6f", "50" })
-	void whenDeclaredSizeExceedsInputShouldNotAllocateDeclaredSize(String tag) {
+	void decoderShouldAllocateLittleMemoryWhenAShortInputDeclaresAHugeSize(String tag) {
 		TermDecoder decoder = new TermDecoder(GENEROUS);
 		byte[] bytes = HEX.parseHex("83" + tag + "07ffffff" + "00".repeat(500));
 		assertThat(allocatedByRefusing(decoder, bytes)).isLessThan(20_000);

@@ -156,7 +156,7 @@ class TermDecoderTests {
 	}
 
 	@Test
-	void whenTermIsCompressedShouldAdvanceBufferPastIt() throws MalformedTermException {
+	void decoderShouldAdvanceTheBufferPastACompressedTerm() throws MalformedTermException {
 		ByteBuffer source = ByteBuffer
 			.wrap(HEX.parseHex("83 50 00 00 00 f6 78 9c cb 61 60 60 b0 49 61 60 4c 1c 49 38 0b 00 aa 76 2f 7b 83 6a"));
 		this.decoder.decode(source);

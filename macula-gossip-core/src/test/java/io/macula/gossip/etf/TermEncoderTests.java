@@ -57,7 +57,7 @@ class TermEncoderTests {
 	}
 
 	@Test
-	void termLongerThan255ShouldBeEncodedWithAWiderLengthField() {
+	void encoderShouldUseAWiderLengthFieldWhenTheLengthExceeds255() {
 		byte[] atom = TermEncoder.encode(AtomTerm.of("é".repeat(128)));
 		assertThat(HEX.formatHex(atom, 0, 4)).isEqualTo("83 76 01 00");
 		byte[] tuple = TermEncoder.encode(new TupleTerm(Collections.nCopies(256, ListTerm.EMPTY)));
@@ -98,7 +98,7 @@ class TermEncoderTests {
 	}
 
 	@Test
-	void whenValuesAreNestedTooDeepShouldRefuseThemAndWriteNothing() throws MalformedTermException {
+	void encoderShouldRejectATermThatIsNestedTooDeeply() throws MalformedTermException {
 		Term deepest = IntegerTerm.of(1);
 		for (int depth = 0; depth < TermLimits.MAX_DEPTH; depth++) {
 			deepest = TupleTerm.of(deepest);

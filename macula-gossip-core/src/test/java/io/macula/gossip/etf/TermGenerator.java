@@ -33,8 +33,8 @@ final class TermGenerator {
 	}
 
 	/**
-	 * Create a generator that omits pids, ports, references and exports, so that Erlang
-	 * can parse every printed term.
+	 * Create a generator whose terms Erlang can parse from their printed form. The
+	 * generator therefore omits pids, ports, references and exported functions.
 	 * @param random the source of randomness
 	 * @return the generator
 	 */
