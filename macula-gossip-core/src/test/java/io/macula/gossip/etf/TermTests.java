@@ -65,7 +65,7 @@ class TermTests {
 
 	@ParameterizedTest
 	@MethodSource("termsThatStayAsTheyAre")
-	void whenTermCannotBeConvertedToJavaShouldReturnSameTerm(Term term) {
+	void toJavaShouldReturnTheTermItselfWhenNoJavaTypeMatches(Term term) {
 		assertThat(term.toJava()).isSameAs(term);
 		assertThat(Term.of(term)).isSameAs(term);
 	}
@@ -86,7 +86,7 @@ class TermTests {
 	}
 
 	@Test
-	void whenTwoMapKeysConvertToSameTermShouldRefuseMap() {
+	void mapConversionShouldThrowWhenTwoKeysBecomeTheSameTerm() {
 		Map<Object, Object> map = new LinkedHashMap<>();
 		map.put(1, "integer");
 		map.put(1L, "long");
