@@ -32,9 +32,9 @@ import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 
 /**
- * Tests for {@link GossipLoop}. A node must still announce itself while the loop's
- * periodic task (its tick) is delayed. The test acts as the clock and the scheduler. The
- * interval is 1500 ms.
+ * Tests for {@link GossipLoop}. A node must keep announcing itself even if the loop's
+ * periodic task (its tick) runs late. Each test advances the clock and runs the ticks by
+ * hand. The announcement interval is 1500 ms.
  */
 class BusyLoopTests {
 
@@ -70,7 +70,7 @@ class BusyLoopTests {
 	}
 
 	@Test
-	void whenNodeUpCallbacksAreSlowShouldSendAnnouncementsBetweenTheCallbacks() {
+	void loopShouldKeepSendingAnnouncementsWhenCallbacksAreSlow() {
 		start();
 		willAnswer((invocation) -> this.millis += 1000).given(this.owner).up(any());
 		receiveAnnouncements(6);

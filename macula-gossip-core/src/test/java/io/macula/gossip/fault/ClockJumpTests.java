@@ -33,8 +33,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ClockJumpTests {
 
 	/**
-	 * Number of intervals to wait after each jump. This exceeds the failure detection
-	 * time.
+	 * Number of announcement intervals to wait after each clock jump. The wait is longer
+	 * than the failure detection time.
 	 */
 	private static final int INTERVALS = 8;
 
@@ -56,7 +56,7 @@ class ClockJumpTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void whenClockJumpsADayForwardAndBackShouldReportNoNodeDown(ConnectionMode mode) {
+	void nodesShouldStayUpWhenTheWallClockJumpsByADay(ConnectionMode mode) {
 		this.scheduler.setClock(this.clock);
 		this.scheduler.initialize();
 		GossipClusterService node = this.cluster.node("a@127.0.0.1", this.scheduler,
@@ -84,8 +84,8 @@ class ClockJumpTests {
 		assertThat(this.seenByOther.events).containsExactly("NodeDiscoveredEvent a@127.0.0.1",
 				"NodeUpEvent a@127.0.0.1");
 		other.stop();
-		// The leave message's timestamp differs from this node's clock by a day. The node
-		// ignores the message, so the down reason is not LEFT.
+		// Node a ignores the leave message of node b, because their clocks differ by a
+		// day. The down reason is therefore not LEFT.
 		String reason = (mode == ConnectionMode.HEARTBEAT) ? "SILENT" : "LINK_CLOSED";
 		await().until(() -> this.seen.events.contains("NodeDownEvent b@127.0.0.1 " + reason));
 	}

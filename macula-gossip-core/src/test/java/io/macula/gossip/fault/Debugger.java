@@ -23,8 +23,8 @@ import com.sun.jdi.request.EventRequest;
 import io.macula.gossip.fixture.PeerProgram;
 
 /**
- * Makes the threads of a {@link PeerProgram} throw an error, by attaching to its JVM as a
- * debugger. This reaches code that has no hook for injecting faults.
+ * A debugger that attaches to the JVM of a {@link PeerProgram} and makes its threads
+ * throw an error. Tests use it to inject faults into code that has no test hook.
  */
 final class Debugger implements AutoCloseable {
 
@@ -74,11 +74,12 @@ final class Debugger implements AutoCloseable {
 	}
 
 	/**
-	 * Make the next matching thread that enters a method throw {@link PeerProgram#FAULT}.
-	 * @param type the class name
+	 * Throw {@link PeerProgram#FAULT} in the next thread that enters the given method and
+	 * has the given name prefix.
+	 * @param type the name of the class that declares the method
 	 * @param method the method name; the overload with the fewest parameters is used
 	 * @param thread the prefix of the thread name
-	 * @param provoke an action that makes a thread reach the method; it is run once
+	 * @param provoke an action that is run once to make a thread reach the method
 	 */
 	void throwAt(String type, String method, String thread, Runnable provoke) throws Exception {
 		BreakpointRequest request = breakAt(type, method);

@@ -28,7 +28,8 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * Tests for processes that have run out of file descriptors or most of their heap. Each
- * runs one node with links and one in heartbeat mode, at the default interval.
+ * process runs one node in distribution mode and one node in heartbeat mode. Both nodes
+ * use the default announcement interval.
  */
 @Tag("timed")
 @Timeout(90)
@@ -45,7 +46,7 @@ class ExhaustionTests {
 	}
 
 	@Test
-	void whenFileDescriptorsOrHeapRunLowShouldReportNoNodeDown() throws Exception {
+	void nodesShouldStayUpWhenFileDescriptorsOrMemoryRunLow() throws Exception {
 		JvmPeer observer = this.hosts.startOnLoopback("observer");
 		await().until(observer::isReady);
 		JvmPeer descriptors = this.hosts.startOnLoopback("descriptors",
@@ -79,18 +80,18 @@ class ExhaustionTests {
 			cluster.assertNothingSeen(others, cluster.names(others));
 		}
 		assertThat(descriptors.log().size() - logged)
-			.as("number of lines logged by the node that ran out of file descriptors: %s", descriptors)
+			.as("number of lines logged by node %s, which ran out of file descriptors", descriptors)
 			.isLessThanOrEqualTo(6);
 		assertHealthy();
 	}
 
 	/**
-	 * Each process runs nodes of eight clusters, so that the heap is likely to run out
-	 * during every step of linking.
+	 * Each process runs eight nodes, each in a different cluster. Many links then open at
+	 * the same time, so an allocation is likely to fail in every step of opening a link.
 	 */
 	@Test
 	@Tag("once")
-	void whenNodesJoinWhileHeapIsExhaustedShouldLinkWithThemOnceMemoryIsFree() {
+	void nodeShouldLinkWithNewNodesAfterRecoveringFromAFullHeap() {
 		List<Integer> ports = IntStream.range(0, 8).mapToObj((i) -> Loopback.freePort()).toList();
 		JvmPeer starved = startInAll("starved", ports);
 		await().until(starved::isReady);

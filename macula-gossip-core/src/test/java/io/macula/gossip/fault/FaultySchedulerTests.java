@@ -83,7 +83,7 @@ class FaultySchedulerTests {
 	}
 
 	@Test
-	void whenTheSchedulerLosesTasksShouldRescheduleThem() {
+	void nodeShouldRescheduleTasksThatTheSchedulerLoses() {
 		this.fault = (task, time) -> (this.scheduled.incrementAndGet() % 3 == 0) ? scheduleNormally(() -> {
 		}, time) : scheduleNormally(task, time);
 		GossipClusterService node = node();
@@ -97,7 +97,7 @@ class FaultySchedulerTests {
 	}
 
 	@Test
-	void nodeThatIsAloneShouldRescheduleATaskThatTheSchedulerLost() {
+	void singleNodeShouldRescheduleATaskThatTheSchedulerLost() {
 		this.fault = (task, time) -> (this.scheduled.incrementAndGet() == 1) ? scheduleNormally(() -> {
 		}, time) : scheduleNormally(task, time);
 		GossipClusterService node = node();
@@ -122,7 +122,7 @@ class FaultySchedulerTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void whenTheOnlySchedulerThreadIsBlockedShouldReportHealthDownWithoutLosingPeers(ConnectionMode mode)
+	void nodeShouldBeUnhealthyButStayConnectedWhenItsSchedulerIsBlocked(ConnectionMode mode)
 			throws Exception {
 		TestCluster.Recorder seen = new TestCluster.Recorder();
 		TestCluster.Recorder seenByOther = new TestCluster.Recorder();

@@ -46,7 +46,7 @@ class InterruptTests {
 	}
 
 	@Test
-	void whenThreadsAreInterruptedShouldKeepSocketsAndThreadsWorking() {
+	void nodeShouldKeepWorkingWhenItsThreadsAreInterrupted() {
 		this.interrupted.initialize();
 		GossipClusterService node = this.cluster.node("a@127.0.0.1", this.interrupted,
 				(builder) -> TestCluster.linked(builder).listener(new InterruptingListener()).listener(this.recorder));
@@ -85,8 +85,8 @@ class InterruptTests {
 				&& other.getConnected().equals(Set.of(node.getNodeName())));
 		runInterrupted(node::stop);
 		await().until(() -> other.getConnected().isEmpty());
-		// Poll for the last event, because stop() on an interrupted thread returns
-		// without waiting for its delivery
+		// Poll for the last event. On an interrupted thread, stop() returns without
+		// waiting for events to be delivered.
 		await().untilAsserted(
 				() -> assertThat(this.recorder.events.stream().filter((event) -> !event.startsWith("NodeMetadata")))
 					.containsExactly("NodeDiscoveredEvent b@127.0.0.1", "NodeUpEvent b@127.0.0.1",

@@ -19,10 +19,12 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for processes that the operating system pauses and resumes, at the default
- * interval. Each process runs one node with links and one in heartbeat mode. The test
- * uses two groups of processes: the first is idle, and the second sends 500 kB a second
- * on each link.
+ * Tests for processes that the operating system pauses and resumes. Each process runs one
+ * node in distribution mode and one node in heartbeat mode, with the default announcement
+ * interval.
+ * <p>
+ * The test runs two groups of processes. The first group is idle. The second group sends
+ * 500 kB per second on each link.
  */
 @Tag("alone")
 @Tag("once")
@@ -62,7 +64,7 @@ class PauseTests {
 		for (Lan lan : this.lans) {
 			lan.assertLongPauseSeen(begun, resumed);
 		}
-		// Wait beyond the time at which the second short pause could cause a down event
+		// Wait long enough to see any down event that the second short pause might cause
 		await(begun, 13_500);
 		for (Lan lan : this.lans) {
 			lan.assertShortPausesUnseen();
@@ -77,8 +79,8 @@ class PauseTests {
 	}
 
 	/**
-	 * A cluster of three processes: an observer, one that is paused briefly and one that
-	 * is paused for ten seconds.
+	 * A cluster of three processes. The observer is never paused, the second process is
+	 * paused briefly, and the third process is paused for ten seconds.
 	 */
 	private static final class Lan implements AutoCloseable {
 
@@ -127,9 +129,10 @@ class PauseTests {
 					"down SILENT", "up");
 			assertDownInTime(this.links, begun, HostCluster.UNRESPONSIVE_WITHIN);
 			assertDownInTime(this.heartbeat, begun, HostCluster.SILENT_WITHIN);
-			// After resuming, the linked node finds that the observer has closed the
-			// link. The heartbeat node must not report the observer as down, because its
-			// own pause caused the gap in announcements.
+			// The process that was paused for ten seconds runs two nodes. Its
+			// distribution-mode node finds that the observer has closed the link. Its
+			// heartbeat-mode node must not report the observer as down, because the
+			// observer never stopped announcing itself.
 			this.links.assertSeen(resumed, HostCluster.UP_WITHIN, subjects, this.links.names(observers),
 					"down LINK_CLOSED", "up");
 			this.heartbeat.assertNothingSeen(subjects, this.heartbeat.names(observers));

@@ -19,8 +19,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for a JVM node whose process is paused while it is sent messages. Each message
- * that the sender accepted arrives or is counted as dropped, and the link stays open.
+ * Tests for sending messages to a node whose process is paused. If {@code send} accepts a
+ * message, that message must either arrive or be counted as dropped. The link must stay
+ * open.
  */
 @Tag("alone")
 @Tag("once")
@@ -33,7 +34,7 @@ class PausedReceiverTests {
 	private static final NodeName RECEIVER = NodeName.of("receiver@127.0.0.1");
 
 	/**
-	 * Length of the pause. It ends before the sender would send a liveness probe.
+	 * Length of the pause. The pause ends before the sender would send a liveness probe.
 	 */
 	private static final Duration PAUSE = Duration.ofMillis(1500);
 
@@ -87,7 +88,7 @@ class PausedReceiverTests {
 	 * The receiver drops the messages that do not fit in its mailbox, and counts them.
 	 */
 	@Test
-	void everySentMessageShouldBeDeliveredOrCountedAsDroppedWhenBuffersOverflow() throws Exception {
+	void everyMessageShouldArriveOrBeCountedAsDroppedWhenBuffersOverflow() throws Exception {
 		long begun = pauseReceiver();
 		int sent = 0;
 		boolean refused = false;

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for a node that receives nothing for a while, and then receives either the
- * backlog or only new datagrams.
+ * Tests for a node that temporarily cannot receive datagrams, because its receiver thread
+ * is blocked or its socket fails.
  */
 @Timeout(60)
 class ReceiveOutageTests {
@@ -41,7 +41,7 @@ class ReceiveOutageTests {
 	}
 
 	@Test
-	void whenReceivingThreadIsBlockedShouldReportNoNodeDown() throws Exception {
+	void nodeShouldNotReportOtherNodesDownWhileItsReceiverThreadIsBlocked() throws Exception {
 		GossipClusterService node = node(TestCluster.INTERVAL);
 		GossipClusterService other = this.cluster.node("b@127.0.0.1");
 		node.start();
@@ -95,7 +95,7 @@ class ReceiveOutageTests {
 	}
 
 	@Test
-	void whenReceivingDatagramsKeepsFailingShouldReportHealthDownUntilReceivingWorksAgain() {
+	void healthShouldBeDownWhileTheNodeCannotReceiveDatagrams() {
 		GossipClusterService node = node(TestCluster.INTERVAL);
 		ClusterHealth health = new ClusterHealth(node, 0);
 		AtomicInteger failures = new AtomicInteger();

@@ -46,10 +46,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests that two nodes of an open cluster relink within two seconds of a connection
- * reset, even if other dials hang or announcements are lost. The nodes connect through
- * TCP relays, where the test resets their connections. Each node has its own EPMD, which
- * returns the port of the relay to the other node.
+ * Tests that two nodes of an open cluster reconnect within two seconds of a connection
+ * reset. They must do so even if dials to other hosts hang or announcements are lost.
+ * <p>
+ * The nodes connect through TCP relays, so that the test can reset their connections.
+ * Each node has its own EPMD, in which the other node's name is registered with a relay's
+ * port.
  */
 @Tag("alone")
 @Timeout(120)
@@ -61,7 +63,8 @@ class RelinkTests {
 	private static final NodeName B = NodeName.of("b@127.0.0.1");
 
 	/**
-	 * A short interval, so that two seconds leave time to retry a failed attempt.
+	 * The announcement interval. It is short, so that a node can retry a failed dial
+	 * within the two-second limit for reconnecting.
 	 */
 	private static final Duration INTERVAL = Duration.ofMillis(500);
 
@@ -100,8 +103,9 @@ class RelinkTests {
 	private Relay toB;
 
 	/**
-	 * Link the nodes through relays. The port is stripped from each announcement, so the
-	 * nodes query their EPMDs, which return the ports of the relays.
+	 * Link the two nodes through relays. The test removes the link port from each
+	 * announcement, so each node has to look up the port in its EPMD. That EPMD returns
+	 * the port of a relay.
 	 */
 	@BeforeEach
 	void link() throws Exception {
@@ -148,8 +152,8 @@ class RelinkTests {
 	}
 
 	/**
-	 * The hostile host is a tarpit: it accepts connections and never responds. It
-	 * announces fifty node names per second, so that both nodes keep dialling it.
+	 * The unresponsive host accepts connections and never responds. That host announces
+	 * fifty node names per second, so both real nodes keep dialling it.
 	 */
 	@Test
 	void unresponsiveHostShouldNotPreventOtherNodesFromReconnecting() throws Exception {
@@ -229,9 +233,10 @@ class RelinkTests {
 	}
 
 	/**
-	 * Register names for a port that accepts connections and never responds.
-	 * @return a latch that opens after eight connections, the limit of concurrent dials
-	 * to one host
+	 * Open a port that accepts connections and never responds, and register fake node
+	 * names for that port in EPMD.
+	 * @return a latch that is released after eight connections, which is the most that a
+	 * node dials to one host at a time
 	 */
 	private CountDownLatch tarpit(WireScript script) throws IOException {
 		ServerSocket tarpit = new ServerSocket(0, TARPIT_NAMES, InetAddress.getByName("127.0.0.2"));

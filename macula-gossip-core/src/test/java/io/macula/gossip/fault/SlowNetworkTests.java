@@ -29,9 +29,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for two nodes that receive no announcements from each other and saturate a 16
- * Mbit/s link for eight intervals. With the one-second interval used here, each node
- * sends 16 MB in eight seconds.
+ * Tests that two nodes stay up while their link is saturated and no announcements arrive.
+ * Each node sends 16 MB over a 16 Mbit/s link. The transfer takes eight seconds, which is
+ * eight announcement intervals.
  */
 @Tag("timed")
 @Tag("once")
@@ -57,7 +57,7 @@ class SlowNetworkTests {
 	private final AtomicLong received = new AtomicLong();
 
 	@Test
-	void whenSlowLinkIsSaturatedAndNoAnnouncementArrivesShouldReportNoNodeDown() throws Exception {
+	void nodesShouldStayUpWithoutAnnouncementsWhileTheirLinkIsSaturated() throws Exception {
 		try (TestCluster clusterOfA = new TestCluster();
 				TestCluster clusterOfB = new TestCluster();
 				WireScript epmdOfA = new WireScript(clusterOfA.epmdPort());

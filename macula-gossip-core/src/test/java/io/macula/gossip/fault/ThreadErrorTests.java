@@ -37,16 +37,16 @@ class ThreadErrorTests {
 	private static final String DEBUGGED = "patient@127.0.0.1";
 
 	/**
-	 * The name of the second node. Its host is a name rather than an address, so that the
-	 * debugged node runs a DNS lookup. The node name sorts before {@link #DEBUGGED}, so
-	 * the second node abandons its own attempt when both nodes dial at once.
+	 * The name of the second node. The host part is not an IP address, so the debugged
+	 * node has to run a DNS lookup. This name sorts before {@link #DEBUGGED}, so the
+	 * second node abandons its own dial when both nodes dial simultaneously.
 	 */
 	private static final String OTHER = "other@localhost";
 
 	/**
-	 * The methods in which an error is thrown, with the prefix of each thread's name.
-	 * Consecutive entries use different threads, because health shows only the latest
-	 * error of a thread.
+	 * The places at which the debugger injects an error. Consecutive entries use
+	 * different threads, because the health status shows only the latest error of each
+	 * thread.
 	 */
 	private static final List<InjectionPoint> INJECTION_POINTS = List.of(
 			new InjectionPoint("service.runtime.AnnouncementReceiver", "received", "gossip-default-receive"),
@@ -96,7 +96,7 @@ class ThreadErrorTests {
 	}
 
 	@Test
-	void whenAnyThreadThrowsAnErrorShouldReportItAndRecover() throws Exception {
+	void nodeShouldRecoverWhenAnyOfItsThreadsThrowsAnError() throws Exception {
 		// The first node to start runs the embedded EPMD
 		await().until(this.debugged::isReady);
 		JvmPeer other = start(List.of(), OTHER);
@@ -125,7 +125,8 @@ class ThreadErrorTests {
 			Stream<String> unknown = debugger.threads()
 				.stream()
 				.filter((name) -> name.matches("(gossip|macula)-.*"))
-				// An error in a handler fails only its message, as MailboxTests shows
+				// Skip message handler threads. An error there affects only the message
+				// being handled, which MailboxTests covers.
 				.filter((name) -> !name.startsWith("gossip-default-handler"))
 				.filter((name) -> INJECTION_POINTS.stream().noneMatch((point) -> name.startsWith(point.thread)));
 			assertThat(unknown).as("gossip threads that have no error injection point in this test").isEmpty();
@@ -133,8 +134,8 @@ class ThreadErrorTests {
 	}
 
 	/**
-	 * Assert that the debugged node still reports a peer's restart correctly and becomes
-	 * healthy.
+	 * Restart the other node, and assert that the debugged node reports the restart and
+	 * becomes healthy.
 	 */
 	private void assertRecovered(JvmPeer other) {
 		this.debugged.forget();
@@ -146,9 +147,9 @@ class ThreadErrorTests {
 	}
 
 	/**
-	 * Make the link form in the direction that the cause requires, by suspending
-	 * connection set-up in the opposite direction. Without this, both nodes dial after a
-	 * restart, and either connection can become the link.
+	 * Control which node opens the link. After a restart both nodes dial, and either
+	 * connection could become the link. If the {@code cause} needs an outgoing link, this
+	 * method suspends the debugged node's incoming connections, and vice versa.
 	 */
 	private static void holdOppositeDirection(Debugger debugger, Cause cause) {
 		if (cause == Cause.OUTGOING_LINK) {
@@ -166,8 +167,8 @@ class ThreadErrorTests {
 			case START_OF_OTHER, OUTGOING_LINK -> Objects.requireNonNull(this.other).command("restart");
 			case OWN_START, INCOMING_LINK -> this.debugged.command("restart");
 			case CALL -> this.debugged.command("call");
-			// The host in this name differs from the announcement's source address, which
-			// makes the node run its host check
+			// Announce a name whose host differs from the datagram's source address, so
+			// that the debugged node has to verify that host
 			case ANNOUNCEMENT -> announce("stranger@127.0.0.9");
 			case SILENT_NODE -> announce("silent@localhost");
 		}
@@ -195,11 +196,11 @@ class ThreadErrorTests {
 			List<String> seen = this.debugged.status();
 			List<String> seenByOther = other.status();
 			assertThat(seen)
-				.as("status of the node under test (%s); status of the other node: %s; log: %s", when, seenByOther,
+				.as("status of the node under test at test step '%s' (the other node's status is %s; the log of the node under test is %s)", when, seenByOther,
 						this.debugged.log())
 				.contains("member " + OTHER + " CONNECTED")
 				.noneMatch((line) -> line.startsWith("problem ") && !line.startsWith("problem Thread '"));
-			assertThat(seenByOther).as("status of the other node (%s); log: %s", when, other.log())
+			assertThat(seenByOther).as("status of the node without injected errors at test step '%s' (its log is %s)", when, other.log())
 				.contains("health UP", "member " + DEBUGGED + " CONNECTED");
 		});
 	}
@@ -233,9 +234,8 @@ class ThreadErrorTests {
 	 * @param method the method name
 	 * @param thread the prefix of the thread name
 	 * @param cause the action that makes the thread reach the method
-	 * @param logged whether the error is logged. An error that is not logged appears as
-	 * the peer's last connection error, perhaps only briefly. Other tests cover that
-	 * case.
+	 * @param logged whether the error is logged. An error that is not logged appears only
+	 * as the last connection error of the remote node, which other tests check.
 	 */
 	private record InjectionPoint(String type, String method, String thread, Cause cause, boolean logged) {
 
