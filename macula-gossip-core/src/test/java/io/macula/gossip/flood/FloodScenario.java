@@ -26,8 +26,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Floods five nodes of a {@link TestCluster} from another process, and checks their
- * membership and resource use. The nodes have default settings. The flood is as fast as
- * one core can send.
+ * membership and resource use. The nodes have default settings. The flooding process
+ * sends as fast as one CPU core allows.
  */
 final class FloodScenario implements AutoCloseable {
 
@@ -37,24 +37,23 @@ final class FloodScenario implements AutoCloseable {
 	private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("gossip.flood.seconds", 1));
 
 	/**
-	 * Maximum time for a new node to join during a flood. Floods of a minute or more run
-	 * on an otherwise idle machine and assert the documented limit of one second. Shorter
-	 * floods may share the machine with other work. Their limit allows TCP to retry a
-	 * dropped connection attempt, which it does after one and three seconds.
+	 * Maximum time for a new node to join during a flood. A flood of a minute or more
+	 * runs on an otherwise idle machine, so the documented limit of one second applies. A
+	 * shorter flood may share the machine with other work, so its limit is four seconds.
+	 * That leaves time for TCP to retry a dropped connection attempt twice.
 	 */
 	private static final Duration UP_WITHIN = Duration.ofSeconds((LENGTH.toSeconds() < 60) ? 4 : 1);
 
 	/**
-	 * Maximum join time when announcements may be lost: six intervals. Several intervals
-	 * are needed because a busy machine may drop half of all datagrams. Two nodes then
-	 * receive nothing from each other in one interval out of four.
+	 * Maximum time for a new node to join when announcements may be lost. A busy machine
+	 * may drop half of all datagrams, so the limit allows six announcement intervals.
 	 */
 	private static final Duration UP_DESPITE_LOSS_WITHIN = Duration.ofSeconds(9);
 
 	/**
-	 * Maximum time to detect that a node has left in heartbeat mode, where a flood can
-	 * drop its leave message. Detection takes up to 53.4 s if the node has timed out
-	 * before and is treated as slow (see {@code OverloadTests}).
+	 * Maximum time to detect that a node has left in heartbeat mode. A flood can cause
+	 * the leave message to be lost, so the node has to time out. That takes up to 53.4 s
+	 * if earlier losses have extended the node's timeout (see {@code OverloadTests}).
 	 */
 	private static final Duration DOWN_WITHIN = Duration.ofSeconds(56);
 
@@ -63,24 +62,24 @@ final class FloodScenario implements AutoCloseable {
 	private static final Duration BETWEEN_NEWCOMERS = Duration.ofSeconds(5);
 
 	/**
-	 * Delay before a stopped node is started again. It is needed because peers ignore a
-	 * node's announcements for half an interval after its leave message.
+	 * Delay before a stopped node is started again. After a node's leave message, the
+	 * other nodes ignore its announcements for half an announcement interval.
 	 */
 	private static final Duration REJOIN_DELAY = Duration.ofMillis(800);
 
 	private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
 	/**
-	 * Maximum time to release resources. Nodes keep dialling fake names until those
-	 * expire, 30 s after their last announcement.
+	 * Maximum time to release resources. Nodes keep dialling a fake node name until 30 s
+	 * after its last announcement.
 	 */
 	private static final Duration RELEASED_WITHIN = Duration.ofSeconds(45);
 
 	private static final long MEGABYTE = 1024 * 1024;
 
 	/**
-	 * Maximum heap growth of all nodes together. Their tables may hold thousands of
-	 * names.
+	 * Maximum heap growth of all nodes together. Their member tables may hold thousands
+	 * of fake node names.
 	 */
 	private static final long MAX_HEAP_GROWTH = 64 * MEGABYTE;
 
@@ -88,13 +87,14 @@ final class FloodScenario implements AutoCloseable {
 
 	/**
 	 * Maximum heap that the five nodes keep once the fake names have expired. Their
-	 * announcement caches take 14 MB when full, with 8,192 entries each. The other
-	 * bounded tables, such as answered nonces and multicast senders, take about 6 MB.
+	 * announcement caches take 14 MB when full. Their other fixed-size tables take about
+	 * 6 MB.
 	 */
 	private static final long MAX_HEAP_RETAINED = 24 * MEGABYTE;
 
 	/**
-	 * Thread limit per node: 64 handshakes, 16 dials and the permanent threads.
+	 * Maximum number of threads per node. It allows for 64 handshake threads, 16 dial
+	 * threads and the threads that always run.
 	 */
 	private static final int MAX_THREADS_PER_NODE = 100;
 
@@ -105,9 +105,9 @@ final class FloodScenario implements AutoCloseable {
 	private static final int MAX_DESCRIPTORS = 6 * 100 + 256 + 1024;
 
 	/**
-	 * Maximum log lines per second for all nodes together. Even in a short flood, each
-	 * node may log this many lines. In heartbeat mode the rate applies to each node
-	 * separately, because every node logs the fake names as up.
+	 * Maximum number of log lines per second. In distribution mode the limit is for all
+	 * nodes together, but each node is always allowed this many lines per flood. In
+	 * heartbeat mode the limit is per node, because every node logs the fake nodes as up.
 	 */
 	private static final int LINES_PER_SECOND = 2;
 
@@ -118,8 +118,9 @@ final class FloodScenario implements AutoCloseable {
 	private static final int QUEUED_LINES = 2;
 
 	/**
-	 * Additional log lines allowed in a tarpit flood. The tarpit's names register with
-	 * the embedded EPMD, which has its own log rate limit.
+	 * Additional log lines allowed when the flood's fake nodes accept connections and
+	 * never respond. These nodes register with the embedded EPMD, which has its own log
+	 * rate limit.
 	 */
 	private static final int EPMD_LINES = 10;
 
@@ -240,8 +241,8 @@ final class FloodScenario implements AutoCloseable {
 			.isLessThan(MAX_HEAP_AFTER_FLOOD);
 		String newcomerIsDown = "NodeDownEvent newcomer@127.0.0.1 "
 				+ ((this.mode == ConnectionMode.HEARTBEAT) ? "(LEFT|SILENT)" : "LINK_CLOSED");
-		// Wait for the down events, because they queue behind the events for fake names
-		// and reach the listeners after the member table has changed
+		// Wait for the down events. They can reach the listeners late, because they are
+		// queued behind the events about fake nodes.
 		await(EVENTS_DELIVERED_WITHIN)
 			.untilAsserted(() -> assertThat(downs()).as("%s flood: down events that listeners received", kind)
 				.hasSize(joins.size() * this.nodes.size())
@@ -271,8 +272,9 @@ final class FloodScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Record an event. Discovery events are skipped, as are events for fake names in
-	 * heartbeat mode: they grow with the flood and would inflate the measured heap.
+	 * Record an event, unless it is a discovery event. In heartbeat mode, events about
+	 * fake nodes are skipped too. A flood causes so many of these events that recording
+	 * them would inflate the measured heap.
 	 */
 	private void record(GossipEvent event) {
 		boolean fakeName = event.getNode().name().value().startsWith(Flood.FAKE_NAME_PREFIX);

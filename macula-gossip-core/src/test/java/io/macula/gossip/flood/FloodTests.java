@@ -13,10 +13,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests five linked nodes that share a secret and a cookie, while another process floods
- * them as fast as one thread can send. No node goes down, a new node can join, and heap,
- * threads, descriptors and log lines stay bounded. The flood process knows the keys, for
- * the kinds of flood that need them.
+ * Tests five linked nodes while another process floods them as fast as one thread can
+ * send. No node may go down, and a new node must be able to join. Heap, threads, file
+ * descriptors and log output must stay bounded.
+ * <p>
+ * The nodes share a secret and a cookie. The flooding process knows both, because some
+ * kinds of flood send authenticated traffic.
  */
 @Tag("alone")
 @Tag("once")
@@ -49,7 +51,7 @@ class FloodTests {
 
 	@ParameterizedTest
 	@EnumSource(names = "TARPIT", mode = EnumSource.Mode.EXCLUDE)
-	void whenFloodedShouldKeepAllNodesUpWithBoundedResourceUse(Flood.Kind kind) throws Exception {
+	void nodesShouldStayUpAndUseBoundedResourcesDuringAFlood(Flood.Kind kind) throws Exception {
 		scenario.assertSurvives(kind);
 	}
 

@@ -37,7 +37,7 @@ class HeartbeatFloodTests {
 	 */
 	@Test
 	@EnabledIfSystemProperty(named = "gossip.flood.seconds", matches = "..+")
-	void whenFakeNamesFillTheMemberTableShouldAdmitANewNodeOnceTheNamesExpire() throws Exception {
+	void newNodeShouldJoinOnceTheFakeNodesInAFullMemberTableExpire() throws Exception {
 		assertSurvivesFloods((builder) -> builder.secret(FloodTests.SECRET), Flood.Kind.NAMES);
 	}
 

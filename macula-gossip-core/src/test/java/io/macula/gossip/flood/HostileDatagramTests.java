@@ -82,7 +82,7 @@ class HostileDatagramTests {
 	}
 
 	@Test
-	void whenLeaveMessageIsForgedFromAnotherAddressShouldKeepTheNodeUp() throws Exception {
+	void forgedLeaveMessageFromAnotherAddressShouldNotMarkANodeDown() throws Exception {
 		TestCluster.Recorder events = new TestCluster.Recorder();
 		MaculaFormat format = new MaculaFormat(List.of(), 1);
 		try (TestCluster cluster = new TestCluster(); DatagramChannel attacker = Loopback.openSender("127.0.0.2")) {

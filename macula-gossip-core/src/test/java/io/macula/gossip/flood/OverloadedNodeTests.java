@@ -67,8 +67,8 @@ class OverloadedNodeTests {
 	}
 
 	/**
-	 * Drops every datagram from other nodes. A real overload would drop only some, at
-	 * random.
+	 * A handler that simulates an overload by dropping every datagram from other nodes. A
+	 * real overload would drop only some datagrams, at random.
 	 */
 	private record Lossy(Handler handler) implements Handler {
 

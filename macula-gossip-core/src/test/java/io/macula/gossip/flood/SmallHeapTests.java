@@ -33,9 +33,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a node with a 64 MB heap survives the largest input that its members can
- * send. The members are scripts that use the wire format and none of the product's
- * classes.
+ * Tests that a node with a 64 MB heap survives the largest input that other nodes can
+ * send. The test simulates those nodes by writing the wire format directly, without using
+ * the library's classes.
  */
 @Tag("alone")
 @Tag("once")
@@ -46,8 +46,9 @@ class SmallHeapTests {
 	private static final int MEGABYTE = 1024 * 1024;
 
 	/**
-	 * Number of entries in each metadata message, which is the most that a node accepts.
-	 * Each value has about {@link #LENGTH} characters, which is also close to the limit.
+	 * Number of entries in each metadata message. A node accepts no more entries than
+	 * this. Each value has about {@link #LENGTH} characters, which is close to the
+	 * maximum length of a value.
 	 */
 	private static final int KEYS = 64;
 
@@ -85,13 +86,13 @@ class SmallHeapTests {
 		this.script.close();
 		assertThat(victim.status()).contains("health UP");
 		assertThat(victim.log()).noneMatch((line) -> line.contains("OutOfMemoryError"));
-		assertThat(victim.seen(WITNESS)).as("the flooded node reported its peer as up once and never as down")
+		assertThat(victim.seen(WITNESS)).as("the flooded node reported the other real node as up once and never as down")
 			.hasSize(1);
 		assertThat(witness.seen(VICTIM)).hasSize(1);
 	}
 
 	@Test
-	void whenSeventeenPeersSendUnfinishedLargeFramesShouldNotRunOutOfMemory() throws Exception {
+	void largeIncompleteFramesFromManyNodesShouldNotExhaustTheHeap() throws Exception {
 		byte[] frame = new byte[15 * MEGABYTE];
 		for (int i = 0; i < 17; i++) {
 			Socket link = link("frames" + i);
@@ -102,7 +103,7 @@ class SmallHeapTests {
 	}
 
 	@Test
-	void whenSixteenCompressedFramesEachExpandToSixteenMegabytesShouldNotRunOutOfMemory() throws Exception {
+	void highlyCompressedFramesShouldNotExhaustTheHeap() throws Exception {
 		byte[] body = new byte[16 * MEGABYTE - 1000];
 		ByteArrayOutputStream deflated = new ByteArrayOutputStream();
 		DataOutputStream term = new DataOutputStream(new DeflaterOutputStream(deflated));

@@ -14,10 +14,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests five nodes of an open cluster while another process announces a thousand fake
- * node names. The names lead to a tarpit: a port that accepts connections and never
- * responds. An open cluster dials every announced name whose host matches the sender's
- * address. No real node may go down, and a restarted node must link with all other nodes
- * again.
+ * node names. Dialling any of these names reaches a tarpit: a port that accepts
+ * connections and never responds. An open cluster dials every announced name whose host
+ * matches the sender's address. No real node may go down, and a restarted node must link
+ * with all other nodes again.
  */
 @Tag("alone")
 @Tag("once")
@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class TarpitFloodTests {
 
 	@Test
-	void whenAThousandAnnouncedNodesAcceptConnectionsButNeverRespondShouldKeepRealNodesUp() throws Exception {
+	void realNodesShouldStayUpWhenAThousandFakeNodesNeverRespond() throws Exception {
 		try (FloodScenario scenario = new FloodScenario(ConnectionMode.DISTRIBUTION,
 				(builder) -> builder.links((links) -> links.setCookie(CookieChoice.OPEN_CLUSTER)))) {
 			assertThat(scenario.assertSurvives(Flood.Kind.TARPIT))

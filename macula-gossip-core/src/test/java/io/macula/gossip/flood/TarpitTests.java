@@ -50,7 +50,7 @@ class TarpitTests {
 	private final CountDownLatch testFinished = new CountDownLatch(1);
 
 	@Test
-	void whenAHostAcceptsConnectionsButNeverRespondsShouldStillLinkWithOtherNodes() throws Exception {
+	void unresponsiveHostShouldNotPreventOtherNodesFromLinking() throws Exception {
 		try (TestCluster cluster = new TestCluster();
 				WireScript script = new WireScript(cluster.epmdPort());
 				ServerSocket tarpit = new ServerSocket(0, NAMES, InetAddress.getByName("127.0.0.2"))) {
