@@ -38,7 +38,7 @@ class InterfaceLayoutTests {
 	}
 
 	@Test
-	void whenPeersAreOnAnOverlayNetworkShouldUseTheOverlayAddressInTheNodeName() throws IOException {
+	void nodeNameShouldUseTheOverlayAddressWhenPeersAreOnAnOverlayNetwork() throws IOException {
 		Path hosts = swarm("10.77.0.1 tasks.app\n10.77.0.2 tasks.app\n");
 		JvmPeer a = this.lan.start(1, hosts, "secret=hush", "peers=tasks.app");
 		JvmPeer b = this.lan.start(2, hosts, "secret=hush", "peers=tasks.app");

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the destinations of announcements (IPv6 groups, broadcast, and unicast peers
- * on networks without multicast), and for hosts on two LANs.
+ * Tests for discovery over IPv6 multicast, broadcast and unicast. Some tests also cover a
+ * host that is connected to two LANs.
  */
 @Requires(Lan.Possible.class)
 @Timeout(120)
@@ -58,10 +58,10 @@ class NamespaceAddressTests {
 
 	/**
 	 * The operating system runs duplicate address detection before an IPv6 address can be
-	 * used. Link-local addresses may become usable before the others.
+	 * used. Link-local addresses may become usable before a host's other addresses.
 	 */
 	@Test
-	void whenIpv6AddressesAreTentativeAtStartShouldUseThemOnceTheyAreReady() {
+	void nodeShouldUseItsIpv6AddressOnceDuplicateAddressDetectionFinishes() {
 		List<Settings> clusters = List.of(Settings.of("site", "addr=ff15::6d61:6375", "port=15901"),
 				Settings.of("heartbeat", "addr=ff02::6d61:6375", "port=15902", "mode=HEARTBEAT"));
 		try (HostLan lan = new HostLan(3, "--ipv6", "--dad")) {
@@ -78,7 +78,7 @@ class NamespaceAddressTests {
 	}
 
 	@Test
-	void whenHostsHaveOnlyLinkLocalAddressesShouldFormACluster() {
+	void nodesShouldFormAClusterWhenTheirHostsHaveOnlyLinkLocalAddresses() {
 		List<Settings> clusters = List.of(
 				Settings.of("heartbeat", "addr=ff02::6d61:6375", "port=15902", "mode=HEARTBEAT"),
 				Settings.of("links", "addr=ff02::6d61:6375", "port=15901"));
@@ -89,7 +89,7 @@ class NamespaceAddressTests {
 	}
 
 	@Test
-	void whenMulticastIsUnavailableShouldFormClustersThroughPeersOrBroadcast() {
+	void nodesShouldConnectByUnicastOrBroadcastWhenMulticastIsUnavailable() {
 		String peers = "peers=10.77.0.1,10.77.0.2,10.77.0.3,10.77.0.4";
 		String fewer = "peers=10.77.0.1,10.77.0.2,10.77.0.3";
 		Settings broadcast = Settings.of("broadcast", "addr=255.255.255.255", "port=15901");
@@ -107,8 +107,8 @@ class NamespaceAddressTests {
 					join(List.of(broadcast, links, heartbeat, mixedLinks.with(fewer), mixedHeartbeat.with(fewer)))));
 			List.of(broadcast, links, heartbeat).forEach((settings) -> awaitUpOnce(settings, hosts));
 
-			// Until multicast works, hosts 1 to 3 see only host 4, which lists them as
-			// peers
+			// Host 4 lists hosts 1 to 3 as its peers. Without multicast, each of those
+			// three hosts therefore finds only host 4.
 			for (Settings settings : List.of(mixedLinks, mixedHeartbeat)) {
 				ClusterView mixed = new ClusterView(settings.cluster(), hosts);
 				await().until(() -> mixed.up(hosts.get(3)).size() == 3
@@ -127,7 +127,7 @@ class NamespaceAddressTests {
 	 * packet loss that stalls a link and also drops three announcements in a row.
 	 */
 	@Test
-	void whenPeerIsReachableOnlyByUnicastUdpShouldNotReportItDown() {
+	void linkedNodeShouldStayUpWhenOnlyUnicastUdpReachesIt() {
 		List<Settings> clusters = List.of(Settings.of("open", "port=15901"),
 				Settings.of("keyed", "port=15902", "secret=s3cret"));
 		try (HostLan lan = new HostLan(2)) {
@@ -164,7 +164,7 @@ class NamespaceAddressTests {
 	}
 
 	@Test
-	void whenHostLosesOneOfItsTwoLansShouldStayConnectedOnTheRemainingLan() {
+	void nodeOnTwoLansShouldStayConnectedOnOneLanWhenTheOtherLanFails() {
 		Settings wide = Settings.of("wide", "port=15901", "secret=secret", "interfaces=10.77.0.0/24,10.78.0.0/24");
 		try (HostLan lan = new HostLan(3)) {
 			lan.run("plug", 1, 2);
@@ -186,8 +186,9 @@ class NamespaceAddressTests {
 			lan.run("unplug", 1, 2);
 			String far = cluster.names(hosts).get(2);
 			cluster.assertSeen(lost, HostCluster.UNRESPONSIVE_WITHIN, List.of(both), List.of(far), "down UNRESPONSIVE");
-			// Wait for this event before restoring the interface. A liveness probe sent
-			// after that would report LINK_CLOSED instead of UNRESPONSIVE.
+			// Wait for the down event before restoring the interface. Otherwise a
+			// liveness probe could get through, and the down reason would be LINK_CLOSED
+			// instead of UNRESPONSIVE.
 			cluster.assertSeen(lost, HostCluster.UNRESPONSIVE_WITHIN, hosts.subList(2, 3), cluster.names(List.of(both)),
 					"down UNRESPONSIVE");
 			assertThat(both.status("wide")).anyMatch((line) -> line.startsWith("problem No active interface"));
@@ -206,7 +207,7 @@ class NamespaceAddressTests {
 	 * interfaces that it is not configured to use.
 	 */
 	@Test
-	void whenHostIsOnTwoIpv6LansShouldDiscoverNodesOnlyOnConfiguredInterfaces() {
+	void nodeOnTwoIpv6LansShouldDiscoverNodesOnlyOnItsConfiguredInterfaces() {
 		String[] group = { "addr=ff15::6d61:6375", "port=15901", "mode=HEARTBEAT" };
 		Settings near = Settings.of("near", group).with("interfaces=eth0");
 		Settings far = Settings.of("far", group).with("interfaces=eth1");

@@ -14,8 +14,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for partitions and packet loss on a LAN of five hosts. Each host runs one node
- * with links and one in heartbeat mode, at the default interval.
+ * Tests for partitions and packet loss on a LAN of five hosts. Each host runs one node in
+ * distribution mode and one node in heartbeat mode. All nodes use the default
+ * announcement interval.
  */
 @Tag("timed")
 @Tag("once")
@@ -27,7 +28,7 @@ class NamespaceClusterTests extends NamespaceFixture {
 	}
 
 	@Test
-	void whenPartitionedShouldReportTheOtherSideDownUntilThePartitionHeals() {
+	void nodesAcrossAPartitionShouldBeReportedDownUntilThePartitionHeals() {
 		awaitNormalDetectionTimes();
 		List<JvmPeer> left = this.hosts.subList(0, 2);
 		List<JvmPeer> right = this.hosts.subList(2, 5);
@@ -47,7 +48,7 @@ class NamespaceClusterTests extends NamespaceFixture {
 	}
 
 	@Test
-	void whenPartitionLastsOnlyTwoSecondsShouldReportNoNodeDown() {
+	void nodesShouldStayUpWhenAPartitionLastsOnlyTwoSeconds() {
 		this.lan.run("partition", "1 2", "3 4 5");
 		ClusterView.assertNothingSeenFor(Duration.ofMillis(2000), this.links, this.heartbeat);
 		this.lan.run("heal");
@@ -110,8 +111,8 @@ class NamespaceClusterTests extends NamespaceFixture {
 	}
 
 	/**
-	 * Wait until the failure detection times are back to normal. Announcements that were
-	 * late or lost in an earlier test extend them.
+	 * Wait until the failure detection times are back to normal. An earlier test may have
+	 * lengthened these times by delaying or dropping announcements.
 	 */
 	private void awaitNormalDetectionTimes() {
 		ClusterView.assertNothingSeenFor(HostCluster.GAPS_FORGOTTEN_WITHIN, this.links, this.heartbeat);

@@ -17,8 +17,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestWatcher;
 
 /**
- * Base class for tests that share their hosts, because a JVM takes seconds to start. Each
- * test begins and ends with all nodes connected to each other.
+ * Base class for tests that reuse the same simulated hosts and processes. The processes
+ * are reused because a JVM takes seconds to start. Each test begins and ends with all
+ * nodes connected to each other.
  */
 @Requires(Lan.Possible.class)
 abstract class NamespaceFixture {

@@ -14,8 +14,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for hosts whose addresses and interfaces change. Each host runs one node with
- * links and one in heartbeat mode, at the default interval.
+ * Tests for hosts whose addresses and interfaces change. Each host runs one node in
+ * distribution mode and one node in heartbeat mode. All nodes use the default
+ * announcement interval.
  */
 @Tag("timed")
 @Tag("once")
@@ -23,9 +24,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class NamespaceInterfaceTests extends NamespaceFixture {
 
 	/**
-	 * Maximum time to link after failed attempts. A node backs off for one interval after
-	 * the first failure and for two intervals after the second failure, and then waits
-	 * for the next announcement.
+	 * Maximum time to open a link after failed dials. A node backs off for one
+	 * announcement interval after the first failure, and for two intervals after the
+	 * second failure. It then dials when the next announcement arrives.
 	 */
 	private static final Duration LINKED_AFTER_FAILURES_WITHIN = HostCluster.UP_WITHIN
 		.plus(Duration.ofMillis(1500).multipliedBy(2));
@@ -35,7 +36,7 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	}
 
 	@Test
-	void whenHostAddressChangesShouldReplaceTheOldNodeNameWithTheNewName() {
+	void nodeShouldRejoinUnderANewNameWhenItsAddressChanges() {
 		JvmPeer moving = this.hosts.get(2);
 		List<JvmPeer> others = List.of(this.hosts.get(0), this.hosts.get(1), this.hosts.get(3));
 		List<String> before = this.links.names(List.of(moving));
@@ -52,11 +53,11 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 			assertThat(this.links.names(List.of(moving))).isEqualTo(after);
 			assertThat(this.heartbeat.names(List.of(moving))).isEqualTo(moved(heartbeatNames));
 		});
-		// The node cannot close its links from the lost address, so its peers report the
-		// old name as UNRESPONSIVE
+		// The node cannot close its links from the lost address, so the other nodes
+		// report the old name as UNRESPONSIVE
 		this.links.assertSeen(moved, HostCluster.UNRESPONSIVE_WITHIN, others, before, "down UNRESPONSIVE");
-		// The node cannot send a leave message from the lost address, so heartbeat peers
-		// report the old name as SILENT
+		// The node cannot send a leave message from the lost address, so the other nodes
+		// in heartbeat mode report the old name as SILENT
 		this.heartbeat.assertSeen(moved, HostCluster.SILENT_WITHIN, others, heartbeatNames, "down SILENT");
 		this.links.assertSeen(moved, HostCluster.UP_WITHIN, List.of(moving), this.links.names(others), "down STOPPED",
 				"up");
@@ -96,7 +97,7 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	}
 
 	@Test
-	void whenHostsLoseTheirInterfacesShouldReportTheirNodesDownUntilTheInterfacesReturn() {
+	void nodeShouldBeReportedDownWhileItsHostHasNoNetworkInterface() {
 		List<JvmPeer> staying = this.hosts.subList(0, 2);
 		List<JvmPeer> going = this.hosts.subList(2, 4);
 		long gone = HostCluster.now();
@@ -192,8 +193,8 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	}
 
 	/**
-	 * Stop a process and wait until the shared hosts report it as down, so that its
-	 * events do not reach a later test.
+	 * Stop a process, and wait until the other hosts report its nodes as down. Otherwise
+	 * those down events could appear in a later test.
 	 */
 	private void stop(JvmPeer peer) throws Exception {
 		List<String> name = this.links.names(List.of(peer));

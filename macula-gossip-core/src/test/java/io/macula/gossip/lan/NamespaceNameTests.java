@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for a node that uses the name of a live node on another host. The first node
- * stays up, and both nodes report the conflict.
+ * Tests for two nodes on different hosts that use the same name. The node that started
+ * first stays up, and both nodes report the conflict.
  */
 @Tag("timed")
 @Tag("once")
@@ -28,7 +28,7 @@ class NamespaceNameTests extends NamespaceFixture {
 	}
 
 	@Test
-	void whenTwoHostsUseTheSameNodeNameShouldRefuseTheNodeThatStartedLater() throws Exception {
+	void clusterShouldRefuseANewNodeWhoseNameIsAlreadyInUse() throws Exception {
 		JvmPeer owner = this.hosts.get(0);
 		JvmPeer witness = this.hosts.get(1);
 		try (JvmPeer duplicate = this.lan.start(3, "cluster=links", "name=" + owner.name("links"), "--",

@@ -34,7 +34,7 @@ class OneSeedTests {
 	}
 
 	@Test
-	void whenTheOnlyConfiguredPeerHasStoppedShouldStillRecoverFromAPartition() throws Exception {
+	void nodesShouldRecoverFromAPartitionAfterTheirOnlySeedHasStopped() throws Exception {
 		this.lan.run("no-multicast", "all");
 		for (int host = 1; host <= 3; host++) {
 			this.lan.run("firewall", host, "45892", "9100");
