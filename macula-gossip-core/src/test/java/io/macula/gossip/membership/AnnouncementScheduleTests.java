@@ -62,7 +62,7 @@ class AnnouncementScheduleTests {
 	}
 
 	@Test
-	void whenHundredNodesJoinInOneSecondShouldReplyAtMostTwentyTimes() {
+	void repliesShouldBeRateLimitedWhenManyNodesJoinInOneSecond() {
 		this.schedule.announced(0);
 		int announcements = 0;
 		for (int i = 0; i < 1000; i++) {
@@ -78,7 +78,7 @@ class AnnouncementScheduleTests {
 	}
 
 	@Test
-	void whenClusterIsLargerShouldSpreadRepliesOverLongerTime() {
+	void randomDelayBeforeAReplyShouldGrowWithTheClusterSize() {
 		LongSummaryStatistics few = new LongSummaryStatistics();
 		LongSummaryStatistics many = new LongSummaryStatistics();
 		for (int seed = 0; seed < 200; seed++) {

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class FailureDetectionTests {
 
 	@Test
-	void defaultTimeoutsShouldTolerateThreeSecondPauseAndDetectFailureWithinFiveSeconds() {
+	void defaultTimeoutsShouldDetectAFailureAfterThreeToFiveSeconds() {
 		FailureDetection limits = FailureDetection.forInterval(Duration.ofMillis(1500));
 		assertThat(limits.downAfter()).isGreaterThan(Duration.ofMillis(1500 + 3000)).isLessThan(Duration.ofSeconds(5));
 		assertThat(limits.suspectAfter().plus(limits.probeTimeout())).isGreaterThan(Duration.ofMillis(1500 + 3000))
@@ -24,7 +24,7 @@ class FailureDetectionTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, 2, 3", "-1, 2, 3", "2, 2, 3", "1, 3, 3", "1, 3, 2" })
-	void whenTimeoutsAreNotPositiveAndIncreasingShouldRejectThem(int suspect, int down, int forget) {
+	void constructorShouldRequirePositiveTimeoutsInIncreasingOrder(int suspect, int down, int forget) {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> new FailureDetection(Duration.ofSeconds(suspect), Duration.ofSeconds(down),
 					Duration.ofSeconds(forget), Duration.ofSeconds(1)))

@@ -57,7 +57,7 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void whenPeerHasALongerAnnouncementIntervalShouldWaitLongerBeforeSuspectingThePeer() {
+	void nodeWithALongerAnnouncementIntervalShouldBeSuspectedLater() {
 		for (long now = 0; now <= 60_000; now += 500) {
 			if (now % 6000 == 0) {
 				receiveAnnouncement(A, now);
@@ -71,7 +71,7 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void announcementIntervalOfASlowNodeShouldBeEstimatedFromItsShortestGap() {
+	void estimatedIntervalShouldBeTheShortestGapBetweenAnnouncements() {
 		long now = 0;
 		receiveAnnouncement(A, now);
 		for (int seconds : new int[] { 6, 5, 7, 6, 7 }) {
@@ -85,7 +85,7 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void whenSlowPeerReturnsToTheNormalAnnouncementIntervalShouldForgetItsLongerInterval() {
+	void nodeShouldNoLongerCountAsSlowWhenItAnnouncesAtTheNormalRateAgain() {
 		long now = announceEvery(6000, 0, 8);
 		assertThat(this.membership.view().announcesEvery(A)).isEqualTo(Duration.ofSeconds(6));
 		now = announceEvery(1500, now, 2);
@@ -128,7 +128,7 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void whenPeerAnnouncesOnlyOnceAMinuteShouldMarkItDownBetweenAnnouncements() {
+	void nodeThatAnnouncesOnlyOnceAMinuteShouldBeMarkedDownBetweenAnnouncements() {
 		for (int i = 0; i < 10; i++) {
 			receiveAnnouncement(A, 60_000 * i);
 			tickEvery500(60_000 * i, 60_000 * i + 59_500);

@@ -43,7 +43,7 @@ class LeaveMessageTests {
 			(effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 
 	@Test
-	void whenNodeLeavesShouldReportItDownAndRemoveItImmediately() {
+	void leaveMessageShouldRemoveTheNodeImmediately() {
 		receiveAnnouncement(A, 0);
 		assertThat(receiveLeave(A, WALL_CLOCK, WALL_CLOCK, 100)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host", "down a@host LEFT");
@@ -81,7 +81,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void whenLeaveTimestampIsOutOfRangeShouldRejectIt() {
+	void leaveMessageShouldBeRejectedWhenItsTimestampIsFarFromTheLocalTime() {
 		receiveAnnouncement(A, 0);
 		assertThat(receiveLeave(A, WALL_CLOCK - 30_001, WALL_CLOCK, 100)).isEqualTo(AnnouncementOutcome.STALE);
 		assertThat(receiveLeave(A, WALL_CLOCK + 30_001, WALL_CLOCK, 100)).isEqualTo(AnnouncementOutcome.STALE);
@@ -91,7 +91,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void whenLeaveMessageWithAFutureTimestampIsReplayedAMinuteLaterShouldIgnoreIt() {
+	void futureDatedLeaveMessageShouldBeIgnoredWhenReplayedAMinuteLater() {
 		receiveAnnouncement(A, 10_000);
 		receiveLeave(A, WALL_CLOCK + 30_000, WALL_CLOCK, 10_000);
 		receiveAnnouncement(A, 69_000);
@@ -123,13 +123,13 @@ class LeaveMessageTests {
 		receiveAnnouncement(c, 2);
 		receiveLeave(c, WALL_CLOCK, WALL_CLOCK, 2);
 		assertThat(receiveAnnouncement(A, 3))
-			.as("the first node can rejoin at once, because its leave message is no longer remembered")
+			.as("the node that left first can rejoin immediately, because its leave message is no longer remembered")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(receiveAnnouncement(b, 3)).isEqualTo(AnnouncementOutcome.LEFT);
 	}
 
 	@Test
-	void replayOfAnOlderLeaveMessageShouldBeIgnoredEvenIfItsTimestampIsInTheFuture() {
+	void replayedLeaveMessageShouldBeIgnoredEvenAfterTheNodeHasLeftASecondTime() {
 		receiveAnnouncement(A, 0);
 		receiveLeave(A, WALL_CLOCK + 29_000, WALL_CLOCK, 0);
 		receiveAnnouncement(A, 1000);
@@ -165,7 +165,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void shouldAcceptLeaveMessageOnlyFromTheNodesOwnAddress() {
+	void leaveMessageShouldBeAcceptedOnlyFromTheAddressOfTheLeavingNode() {
 		receiveAnnouncement(A, 0);
 		assertThat(this.membership.leaveReceived(A, OTHER_ADDRESS, WALL_CLOCK + 29_000, WALL_CLOCK, nanos(1)))
 			.isEqualTo(AnnouncementOutcome.STALE);
@@ -175,7 +175,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void forgedLeaveMessageWithAFutureTimestampShouldNotBlockALaterGenuineLeaveMessage() {
+	void genuineLeaveMessageShouldBeAcceptedAfterAForgeryWithAFutureTimestamp() {
 		receiveAnnouncement(A, 0);
 		receiveLeave(A, WALL_CLOCK + 29_000, WALL_CLOCK, 1);
 		receiveAnnouncement(A, 1500);
@@ -184,7 +184,7 @@ class LeaveMessageTests {
 			.as("a duplicate leave message is ignored, not reported as stale")
 			.isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(receiveLeave(A, WALL_CLOCK, WALL_CLOCK + 1600, 1600))
-			.as("a leave message that was sent before the previous one arrived is rejected as stale")
+			.as("a leave message is stale if its timestamp is earlier than the arrival of the last accepted leave message")
 			.isEqualTo(AnnouncementOutcome.STALE);
 		assertThat(this.effects).isEmpty();
 		receiveLeave(A, WALL_CLOCK + 1700, WALL_CLOCK + 1700, 1700);
@@ -214,7 +214,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void whenDelayedAnnouncementArrivesJustAfterLeaveMessageShouldNotMarkNodeUpAgain() {
+	void announcementShouldBeIgnoredWhenItArrivesJustAfterALeaveMessage() {
 		receiveAnnouncement(A, 0);
 		receiveLeave(A, WALL_CLOCK, WALL_CLOCK, 100);
 		assertThat(receiveAnnouncement(A, 101)).isEqualTo(AnnouncementOutcome.LEFT);

@@ -43,7 +43,7 @@ class LinkLivenessTests {
 			new Random(1), (effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 
 	@Test
-	void whenLinkIsEstablishedShouldResetBackOff() {
+	void redialBackOffShouldBeResetWhenALinkIsEstablished() {
 		long now = failFiveTimes();
 		this.membership.linkUp(A, ADDRESS, false, false, nanos(now));
 		this.membership.linkDown(A, "it closed", nanos(now));
@@ -58,7 +58,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void whenPeerConnectsDuringAnOutgoingDialShouldTreatTheDialAsFinished() {
+	void pendingDialShouldCountAsFinishedWhenTheRemoteNodeConnectsFirst() {
 		receiveAnnouncement(A, 0);
 		assertThat(this.effects).endsWith("connect a@host");
 		this.membership.linkUp(A, ADDRESS, false, false, nanos(10));
@@ -67,7 +67,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void whenSuspectedNodeAnnouncesShouldClearSuspicionAndResetTimer() {
+	void announcementFromASuspectedNodeShouldRestartFailureDetection() {
 		this.membership.linkUp(A, ADDRESS, false, false, 0);
 		receiveAnnouncement(A, 0);
 		tickThrough(0, 3200);
@@ -121,7 +121,7 @@ class LinkLivenessTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "10000, 8650", "3150, 1800", "2000, 1800", "1000, 1000" })
-	void shouldProbeASilentNodeShortlyBeforeItWouldBeSuspected(long suspectAfter, long probed) {
+	void silentNodeShouldBeProbedShortlyBeforeItWouldBeSuspected(long suspectAfter, long probed) {
 		FailureDetection limits = new FailureDetection(Duration.ofMillis(suspectAfter), Duration.ofMinutes(1),
 				Duration.ofMinutes(2), Duration.ofSeconds(2));
 		Membership configured = new Membership(new MembershipSettings(ConnectionMode.DISTRIBUTION, INTERVAL, limits, 2),
@@ -184,7 +184,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void whenTableIsFullOfUnreachableNodesShouldAdmitNewNode() {
+	void newNodeShouldReplaceAnUnreachableNodeWhenTheMemberTableIsFull() {
 		receiveAnnouncement(A, 0);
 		receiveAnnouncement(B, 1);
 		assertThat(receiveAnnouncement(C, 2)).as("nodes that are being dialled are not evicted")
@@ -198,7 +198,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void whenTableIsFullShouldAdmitNewNodeOnlyAfterADisconnectedNodeIsForgotten() {
+	void fullMemberTableShouldAdmitANewNodeOnlyAfterADisconnectedNodeExpires() {
 		this.membership.linkUp(A, ADDRESS, false, false, 0);
 		this.membership.linkUp(B, ADDRESS, false, false, 0);
 		assertThat(receiveAnnouncement(C, 1)).isEqualTo(AnnouncementOutcome.FULL);

@@ -42,7 +42,7 @@ class LinkMembershipTests {
 			(effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 
 	@Test
-	void announcedNodeShouldBeDialledOnceAndReportedUpWhenTheLinkIsEstablished() {
+	void newNodeShouldBeReportedUpWhenTheDialToItSucceeds() {
 		assertThat(receiveAnnouncement(0)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(receiveAnnouncement(10)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(this.effects).containsExactly("discovered a@host", "connect a@host");
@@ -64,13 +64,13 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenUnknownNodeConnectsShouldImmediatelyReportItDiscoveredAndUp() {
+	void unknownNodeShouldBeReportedUpImmediatelyWhenItConnects() {
 		linkUp(0);
 		assertThat(this.effects).containsExactly("discovered a@host", "up a@host");
 	}
 
 	@Test
-	void whenLinkClosesShouldMarkNodeDownAndRedialOnItsNextAnnouncement() {
+	void nodeWhoseLinkClosedShouldBeRedialledOnItsNextAnnouncement() {
 		linkUp(0);
 		this.membership.linkDown(A, "it closed", nanos(100));
 		assertThat(this.effects).endsWith("down a@host LINK_CLOSED");
@@ -130,7 +130,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenALinkedNodePausesForThreeSecondsShouldStayUp() {
+	void linkedNodeShouldStayUpWhenItPausesForThreeSeconds() {
 		linkUp(0);
 		receiveAnnouncement(1500);
 		for (long now = 1500; now < 4500 + 1500; now += 50) {
@@ -144,7 +144,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenLocalNodeWasPausedShouldGivePeerMoreTimeToAnswerAProbe() {
+	void probeTimeoutShouldBeExtendedWhenTheLocalNodeWasPaused() {
 		linkUp(0);
 		receiveAnnouncement(0);
 		this.membership.tick(nanos(1000));
@@ -158,7 +158,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenTableIsFullShouldCloseLinkOfUnknownNode() {
+	void linkFromAnUnknownNodeShouldBeClosedWhenTheMemberTableIsFull() {
 		this.membership.linkUp(NodeName.of("b@host"), ADDRESS, false, false, 0);
 		this.membership.linkUp(NodeName.of("c@host"), ADDRESS, false, false, 0);
 		linkUp(1);
@@ -169,7 +169,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenTableIsFullShouldNotEvictALinkedNode() {
+	void linkedNodeShouldNotBeEvictedWhenTheMemberTableIsFull() {
 		receiveAnnouncement(0);
 		linkUp(1);
 		this.membership.linkUp(NodeName.of("b@host"), ADDRESS, false, false, nanos(2));
@@ -179,7 +179,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenTableIsFullOfNodesBeingDialledShouldStillAdmitANodeThatConnects() {
+	void connectingNodeShouldBeAdmittedWhenPendingDialsFillTheMemberTable() {
 		this.membership.announcementReceived(NodeName.of("b@host"), new InetSocketAddress(ADDRESS, PORT), 0, 0);
 		this.membership.announcementReceived(NodeName.of("c@host"), new InetSocketAddress(ADDRESS, PORT), 0, 1);
 		linkUp(2);
@@ -196,7 +196,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenDialIsRefusedShouldNotDelayDialToAnotherAddress() throws Exception {
+	void refusedDialShouldNotDelayADialToAnotherAddress() throws Exception {
 		this.membership.announcementReceived(A, new InetSocketAddress(InetAddress.getByName("10.0.0.66"), PORT), 0, 0);
 		this.membership.connectRefused(A, "it came from elsewhere", 0);
 		assertThat(this.membership.view().member(A).downCause()).isEqualTo("it came from elsewhere");
@@ -205,7 +205,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenDialIsRefusedShouldNotRetrySameAddressForAnInterval() {
+	void refusedDialShouldNotBeRetriedForOneAnnouncementInterval() {
 		receiveAnnouncement(0);
 		this.membership.connectRefused(A, "it came from elsewhere", 0);
 		for (int millis = 1; millis < 1500; millis++) {
@@ -237,7 +237,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenUnlinkedNodeIsSilentShouldForgetIt() {
+	void unlinkedNodeShouldBeRemovedWhenItStopsAnnouncingItself() {
 		receiveAnnouncement(0);
 		this.membership.connectFailed(A, "refused", nanos(1));
 		for (long now = 0; now <= 30_000; now += 500) {
@@ -279,7 +279,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void forgetTimeoutShouldStartWhenTheNodeGoesDownNotAtItsLastAnnouncement() {
+	void timeoutForRemovingANodeShouldStartWhenTheNodeGoesDown() {
 		linkUp(0);
 		for (long now = 0; now <= 60_000; now += 500) {
 			this.membership.tick(nanos(now));
@@ -308,7 +308,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void whenNodeConnectsAndTableIsFullShouldEvictANodeWhoseLinkWasLost() {
+	void connectingNodeShouldReplaceADisconnectedNodeWhenTheMemberTableIsFull() {
 		linkUp(0);
 		this.membership.linkDown(A, "it closed", nanos(100));
 		this.membership.linkUp(NodeName.of("b@host"), OTHER_ADDRESS, false, false, nanos(200));

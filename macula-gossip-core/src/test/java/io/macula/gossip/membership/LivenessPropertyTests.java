@@ -27,8 +27,9 @@ import net.jqwik.api.Tuple;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Property tests for {@link Membership}. After any random sequence of inputs, it must
- * still detect failed nodes, redial unlinked nodes and admit new nodes.
+ * Property tests for {@link Membership}. After any random sequence of inputs,
+ * {@code Membership} must still detect failed nodes, redial unlinked nodes and admit new
+ * nodes.
  */
 @Tag("once")
 class LivenessPropertyTests {
@@ -85,7 +86,7 @@ class LivenessPropertyTests {
 	}
 
 	@Property(tries = 300)
-	void whenUnlinkedNodeAnnouncesShouldRedialDespiteEarlierFailures(@ForAll("histories") List<Step> history) {
+	void unlinkedNodeThatAnnouncesItselfShouldBeRedialledDespiteEarlierFailures(@ForAll("histories") List<Step> history) {
 		Run run = new Run(ConnectionMode.DISTRIBUTION, history);
 		run.failAllDials();
 		for (NodeName node : run.unlinkedNodes()) {
@@ -101,7 +102,7 @@ class LivenessPropertyTests {
 	}
 
 	@Property(tries = 300)
-	void whenDialsSucceedAgainShouldLinkEveryNodeWithinLongestBackOff(@ForAll("histories") List<Step> history) {
+	void everyNodeShouldBeLinkedWithinTheMaximumBackOffOnceDialsSucceed(@ForAll("histories") List<Step> history) {
 		Run run = new Run(ConnectionMode.DISTRIBUTION, history);
 		run.failAllDials();
 		List<NodeName> unlinked = run.unlinkedNodes();
@@ -115,7 +116,7 @@ class LivenessPropertyTests {
 	}
 
 	@Property(tries = 300)
-	void fullTableShouldAdmitNewNodesOnceItsOldEntriesExpire(@ForAll("histories") List<Step> history,
+	void fullMemberTableShouldAdmitNewNodesOnceItsOldEntriesExpire(@ForAll("histories") List<Step> history,
 			@ForAll ConnectionMode mode) {
 		Run run = new Run(mode, history);
 		run.closeLinksOfNonAnnouncingNodes();
@@ -132,7 +133,7 @@ class LivenessPropertyTests {
 	}
 
 	@Property(tries = 300)
-	void whenSuspectedNodeAnnouncesShouldClearSuspicion(@ForAll("histories") List<Step> history,
+	void nodeShouldNoLongerBeSuspectedAfterItAnnouncesItself(@ForAll("histories") List<Step> history,
 			@ForAll ConnectionMode mode) {
 		Run run = new Run(mode, history);
 		for (int i = 0; i < 40 && run.suspected().isEmpty(); i++) {
@@ -182,7 +183,7 @@ class LivenessPropertyTests {
 	 * One input to the state machine.
 	 *
 	 * @param kind the type of input
-	 * @param node the node that it concerns
+	 * @param node the remote node that the input is about
 	 * @param delayMillis the time since the previous input
 	 */
 	record Step(Kind kind, NodeName node, long delayMillis) {

@@ -72,12 +72,12 @@ class LocalHealthBoundaryTests {
 			.isEqualTo(next + INTERVAL / 2);
 		health.ticked(next + 1, next);
 		health.ticked(next + LATE + 2, next + 1);
-		assertThat(health.detectFrom()).as("a late timer postpones failure detection if its previous run was on time")
+		assertThat(health.detectFrom()).as("a late timer run postpones failure detection if the previous timer run was on time")
 			.isEqualTo(next + LATE + 2 + INTERVAL / 2);
 	}
 
 	@Test
-	void whenOnlyTheReceiverThreadStallsForOverTwoIntervalsShouldPostponeFailureDetection() {
+	void stalledReceiverThreadShouldPostponeFailureDetectionInHeartbeatMode() {
 		LocalHealth health = new LocalHealth(INTERVAL, true, START);
 		tickOnTime(health, 2 * INTERVAL);
 		assertThat(health.detectFrom()).isEqualTo(START);
@@ -96,7 +96,7 @@ class LocalHealthBoundaryTests {
 	}
 
 	@Test
-	void inDistributionModeAStalledReceiverThreadShouldNotPostponeFailureDetection() {
+	void stalledReceiverThreadShouldNotPostponeFailureDetectionInDistributionMode() {
 		LocalHealth health = new LocalHealth(INTERVAL, false, START);
 		tickOnTime(health, 10 * INTERVAL);
 		assertThat(health.detectFrom()).isEqualTo(START);

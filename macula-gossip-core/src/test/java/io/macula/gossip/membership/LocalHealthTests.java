@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link LocalHealth}, through {@link Membership}. After its process was
- * paused, the local node must allow time to receive announcements before it marks a peer
+ * Tests for {@link LocalHealth}, through {@link Membership}. After a pause of the local
+ * process, the local node must wait for new announcements before it marks a remote node
  * down. A scheduler that merely runs late must not disable failure detection.
  */
 class LocalHealthTests {
@@ -56,7 +56,7 @@ class LocalHealthTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void whenProcessPausesForOverTwoIntervalsShouldSuspendFailureDetectionForTwoIntervals(ConnectionMode mode) {
+	void failureDetectionShouldBeSuspendedForTwoIntervalsAfterALongProcessPause(ConnectionMode mode) {
 		Membership membership = membership(mode);
 		up(membership, mode);
 		run(membership, 0, 2900);

@@ -78,7 +78,7 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void everyEventDialAndProbeShouldHaveAValidCause(@ForAll("histories") List<Step> history,
+	void membershipShouldActOnlyAfterAnInputThatJustifiesTheAction(@ForAll("histories") List<Step> history,
 			@ForAll ConnectionMode mode) {
 		Run run = new Run(history, mode, false);
 		boolean links = mode == ConnectionMode.DISTRIBUTION;
@@ -142,8 +142,9 @@ class MembershipPropertyTests {
 					assertThat(sendsMetadata(probe.member().name()) || announced.contains(probe.member().name()))
 						.as("only a JVM node or a node that has announced itself is probed")
 						.isTrue();
-					// The probe timeout starts at the first probe after the node was last
-					// known to be alive, so do not record the time of repeated probes
+					// Record only the time of the first probe since the node was last
+					// known to be alive. Repeated probes do not restart the probe
+					// timeout.
 					if (aliveSinceProbed.remove(probe.member().name())) {
 						probedAt.put(probe.member().name(), run.times.get(i));
 					}
@@ -153,7 +154,7 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void metadataChangesShouldBeReportedOnlyForUpNodes(@ForAll("histories") List<Step> history) {
+	void metadataChangesShouldBeReportedOnlyForNodesThatAreUp(@ForAll("histories") List<Step> history) {
 		Set<NodeName> up = new HashSet<>();
 		for (Effect effect : new Run(history, ConnectionMode.DISTRIBUTION, false).effects) {
 			NodeName node = effect.member().name();
@@ -194,7 +195,7 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void tableShouldNeverExceedMaxNodes(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
+	void memberTableShouldNeverExceedItsMaximumSize(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
 		assertThat(new Run(history, mode, false).sizes).allMatch((size) -> size <= MAX_NODES);
 	}
 
@@ -254,9 +255,10 @@ class MembershipPropertyTests {
 	 * One input to the state machine.
 	 *
 	 * @param kind the type of input
-	 * @param node the node that it concerns
+	 * @param node the remote node that the input is about
 	 * @param delayMillis the time since the previous input
-	 * @param skewMillis how far the node's wall clock is ahead of the local one
+	 * @param skewMillis the time by which the remote node's wall clock is ahead of the
+	 * local wall clock
 	 */
 	record Step(Kind kind, NodeName node, long delayMillis, long skewMillis) {
 
