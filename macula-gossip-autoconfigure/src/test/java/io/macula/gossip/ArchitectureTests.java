@@ -255,9 +255,7 @@ class ArchitectureTests {
 				.map((sources) -> sources.resolve((ROOT + "." + name).replace('.', '/')))
 				.filter(Files::isDirectory)
 				.toList();
-			assertThat(directories)
-				.as("modules that contain the package (the module path allows only one)")
-				.hasSize(1);
+			assertThat(directories).as("modules that contain the package (the module path allows only one)").hasSize(1);
 			Path directory = directories.get(0);
 			try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.java")) {
 				for (Path file : files) {

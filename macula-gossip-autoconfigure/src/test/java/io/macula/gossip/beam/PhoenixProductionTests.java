@@ -120,7 +120,8 @@ class PhoenixProductionTests {
 
 	@Test
 	@Requires(Unix.class)
-	void jvmShouldLogNoWarningWhenItReconnectsToTheReplacementOfAFrozenElixirNode(CapturedOutput output) throws Exception {
+	void jvmShouldLogNoWarningWhenItReconnectsToTheReplacementOfAFrozenElixirNode(CapturedOutput output)
+			throws Exception {
 		ElixirNode elixir = startPhoenix();
 		GossipClusterService service = this.cluster.start("a", Rows.class, LISTED).getBean(GossipClusterService.class);
 		Awaitility.await().until(() -> !service.getConnected().isEmpty());

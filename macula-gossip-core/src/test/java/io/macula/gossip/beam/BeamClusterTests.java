@@ -129,8 +129,8 @@ class BeamClusterTests {
 
 	@ParameterizedTest
 	@CsvSource({ "macula, '', true", "macula, hush, false", "libcluster, hush, true" })
-	void jvmNodeShouldReconnectWhenTheBeamNodeDoesNotRedial(String format, String secret,
-			boolean hidden) throws Exception {
+	void jvmNodeShouldReconnectWhenTheBeamNodeDoesNotRedial(String format, String secret, boolean hidden)
+			throws Exception {
 		GossipClusterService jvm = jvm(format, secret, "cookie", (links) -> links.setHidden(hidden));
 		start(jvm);
 		try (BeamPeer beam = startLinkedPeerThatNeverRedials(jvm, format, secret)) {

@@ -175,8 +175,8 @@ class BeamInteropTests {
 	@Tag("once")
 	@ParameterizedTest(name = "{0}, secret \"{1}\", hidden {2}")
 	@MethodSource("clustersWhereBeamNodeRedials")
-	void jvmNodeShouldReconnectToTheBeamNodeWhenTheJvmRestarts(Protocol protocol, String secret,
-			boolean hidden) throws Exception {
+	void jvmNodeShouldReconnectToTheBeamNodeWhenTheJvmRestarts(Protocol protocol, String secret, boolean hidden)
+			throws Exception {
 		GossipClusterService other = other(protocol);
 		other.start();
 		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM.toString(), settings(protocol, secret))) {

@@ -84,7 +84,8 @@ class MeshTests {
 				String name = name(i);
 				if (!name.equals(neverRestarted.name())) {
 					assertThat(neverRestarted.seen(name))
-						.as("up and down events reported by a node that was never restarted (%s)", neverRestarted.name())
+						.as("up and down events reported by a node that was never restarted (%s)",
+								neverRestarted.name())
 						.isEqualTo((i < RESTARTS) ? List.of("up " + name, "down LINK_CLOSED " + name, "up " + name)
 								: List.of("up " + name));
 				}

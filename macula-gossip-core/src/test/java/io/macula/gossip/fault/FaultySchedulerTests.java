@@ -122,8 +122,7 @@ class FaultySchedulerTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void nodeShouldBeUnhealthyButStayConnectedWhenItsSchedulerIsBlocked(ConnectionMode mode)
-			throws Exception {
+	void nodeShouldBeUnhealthyButStayConnectedWhenItsSchedulerIsBlocked(ConnectionMode mode) throws Exception {
 		TestCluster.Recorder seen = new TestCluster.Recorder();
 		TestCluster.Recorder seenByOther = new TestCluster.Recorder();
 		GossipClusterService node = this.cluster.node("a@127.0.0.1", this.scheduler,

@@ -196,11 +196,12 @@ class ThreadErrorTests {
 			List<String> seen = this.debugged.status();
 			List<String> seenByOther = other.status();
 			assertThat(seen)
-				.as("status of the node under test at test step '%s' (the other node's status is %s; the log of the node under test is %s)", when, seenByOther,
-						this.debugged.log())
+				.as("status of the node under test at test step '%s' (the other node's status is %s; the log of the node under test is %s)",
+						when, seenByOther, this.debugged.log())
 				.contains("member " + OTHER + " CONNECTED")
 				.noneMatch((line) -> line.startsWith("problem ") && !line.startsWith("problem Thread '"));
-			assertThat(seenByOther).as("status of the node without injected errors at test step '%s' (its log is %s)", when, other.log())
+			assertThat(seenByOther)
+				.as("status of the node without injected errors at test step '%s' (its log is %s)", when, other.log())
 				.contains("health UP", "member " + DEBUGGED + " CONNECTED");
 		});
 	}

@@ -86,7 +86,8 @@ class SmallHeapTests {
 		this.script.close();
 		assertThat(victim.status()).contains("health UP");
 		assertThat(victim.log()).noneMatch((line) -> line.contains("OutOfMemoryError"));
-		assertThat(victim.seen(WITNESS)).as("the flooded node reported the other real node as up once and never as down")
+		assertThat(victim.seen(WITNESS))
+			.as("the flooded node reported the other real node as up once and never as down")
 			.hasSize(1);
 		assertThat(witness.seen(VICTIM)).hasSize(1);
 	}

@@ -86,7 +86,8 @@ class LivenessPropertyTests {
 	}
 
 	@Property(tries = 300)
-	void unlinkedNodeThatAnnouncesItselfShouldBeRedialledDespiteEarlierFailures(@ForAll("histories") List<Step> history) {
+	void unlinkedNodeThatAnnouncesItselfShouldBeRedialledDespiteEarlierFailures(
+			@ForAll("histories") List<Step> history) {
 		Run run = new Run(ConnectionMode.DISTRIBUTION, history);
 		run.failAllDials();
 		for (NodeName node : run.unlinkedNodes()) {

@@ -72,7 +72,8 @@ class LocalHealthBoundaryTests {
 			.isEqualTo(next + INTERVAL / 2);
 		health.ticked(next + 1, next);
 		health.ticked(next + LATE + 2, next + 1);
-		assertThat(health.detectFrom()).as("a late timer run postpones failure detection if the previous timer run was on time")
+		assertThat(health.detectFrom())
+			.as("a late timer run postpones failure detection if the previous timer run was on time")
 			.isEqualTo(next + LATE + 2 + INTERVAL / 2);
 	}
 

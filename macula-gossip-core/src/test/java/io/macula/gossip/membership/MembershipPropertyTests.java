@@ -195,7 +195,8 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void memberTableShouldNeverExceedItsMaximumSize(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
+	void memberTableShouldNeverExceedItsMaximumSize(@ForAll("histories") List<Step> history,
+			@ForAll ConnectionMode mode) {
 		assertThat(new Run(history, mode, false).sizes).allMatch((size) -> size <= MAX_NODES);
 	}
 

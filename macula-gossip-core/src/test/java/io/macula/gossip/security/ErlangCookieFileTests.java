@@ -76,7 +76,8 @@ class ErlangCookieFileTests {
 			this.script.link(this.script.portOf("victim"), EVIL, "from-file").close();
 			assertDialsUseOnlyTheOpenClusterCookie(server);
 		}
-		assertThat(this.victim.seen(EVIL)).as("events for the remote node that linked with the cookie from .erlang.cookie")
+		assertThat(this.victim.seen(EVIL))
+			.as("events for the remote node that linked with the cookie from .erlang.cookie")
 			.contains("up " + EVIL);
 	}
 

@@ -164,8 +164,7 @@ class ElectionLoopTests {
 
 	@ParameterizedTest
 	@CsvSource({ "false,false,0", "true,false,1", "true,true,1" })
-	void skippedJobShouldCauseAWarningOnlyIfTheLeaderWasDown(boolean down, boolean leadsMeanwhile,
-			int warnings) {
+	void skippedJobShouldCauseAWarningOnlyIfTheLeaderWasDown(boolean down, boolean leadsMeanwhile, int warnings) {
 		start(1, A);
 		this.responses.put(A, claim(1, true, A));
 		run(10);

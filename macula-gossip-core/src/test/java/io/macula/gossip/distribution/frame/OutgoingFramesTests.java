@@ -200,7 +200,8 @@ class OutgoingFramesTests {
 		assertThat(frames.poll()).isNull();
 		frames.offer(new byte[] { 1 });
 		writer.replyToTick();
-		assertThat(frames.poll()).as("a received keep-alive frame gets no separate reply if a data frame is already queued")
+		assertThat(frames.poll())
+			.as("a received keep-alive frame gets no separate reply if a data frame is already queued")
 			.containsExactly(1);
 		assertThat(frames.poll()).isNull();
 	}

@@ -150,8 +150,7 @@ class LinkBackPressureTests {
 					small.add(i);
 				}
 			}
-			assertThat(small)
-				.as("the two high-priority frames are sent with no data frame between them")
+			assertThat(small).as("the two high-priority frames are sent with no data frame between them")
 				.containsExactly(small.get(0), small.get(0) + 1);
 			assertThat(small.get(0)).isLessThan(sent - 10);
 		}

@@ -36,7 +36,8 @@ class DefaultNodeNamesTests {
 
 	@Test
 	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows allows no colon in the target of a symbolic link")
-	void containersOnTheHostNetworkShouldGetDifferentNamesWhenTheyHaveTheSamePid(@TempDir Path directory) throws Exception {
+	void containersOnTheHostNetworkShouldGetDifferentNamesWhenTheyHaveTheSamePid(@TempDir Path directory)
+			throws Exception {
 		Path container = Files.createSymbolicLink(directory.resolve("container"), Path.of("pid:[4026532281]"));
 		Path machine = Files.createSymbolicLink(directory.resolve("machine"), Path.of("pid:[4026531836]"));
 		assertThat(DefaultNodeNames.base("orders", 7, container)).matches("orders-[0-9a-f]{5}")

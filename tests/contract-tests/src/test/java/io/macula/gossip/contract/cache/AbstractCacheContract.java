@@ -329,7 +329,8 @@ abstract class AbstractCacheContract {
 				.as("cache %s: a remote eviction does not call the cache writer", subject)
 				.doesNotContain("delete", "deleteAll");
 			assertThat(this.receiver.cache(subject).get("a", String.class))
-				.as("cache %s: an entry is dropped if a remote %s operation arrives while the entry is loading", subject, way)
+				.as("cache %s: an entry is dropped if a remote %s operation arrives while the entry is loading",
+						subject, way)
 				.isNull();
 		}
 	}

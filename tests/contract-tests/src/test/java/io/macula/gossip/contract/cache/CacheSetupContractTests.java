@@ -124,7 +124,9 @@ class CacheSetupContractTests {
 			prices(receiver).put("a", "old");
 			long sent = Changes.sent(sender);
 			TestTransactions.commit(() -> way.evict(sender, prices(sender), "a"));
-			assertThat(Changes.sent(sender) - sent).as("number of evictions sent for a single operation of type %s", way).isOne();
+			assertThat(Changes.sent(sender) - sent)
+				.as("number of evictions sent for a single operation of type %s", way)
+				.isOne();
 			Changes.deliver(this.cluster, sender, receiver);
 			assertThat(prices(receiver).get("a"))
 				.as("the receiver drops its entry after the sender evicts it with %s", way)
@@ -145,8 +147,8 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@MethodSource("unwrappable")
-	void starterShouldWarnWhenItCannotWrapACacheOrCacheManager(CacheManager manager, String subject,
-			String reason, CapturedOutput output) {
+	void starterShouldWarnWhenItCannotWrapACacheOrCacheManager(CacheManager manager, String subject, String reason,
+			CapturedOutput output) {
 		ApplicationContext context = start(manager, PRICES, DIRECT);
 		assertThat(prices(context)).isSameAs(manager.getCache("prices"));
 		assertThat(Warnings.in(output)).filteredOn((line) -> !line.contains("Assuming"))

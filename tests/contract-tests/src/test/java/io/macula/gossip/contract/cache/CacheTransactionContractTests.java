@@ -159,8 +159,8 @@ class CacheTransactionContractTests {
 	 * @param propagation the method's transaction propagation
 	 * @param outcome the outcome of the method's transaction
 	 * @param evictsInside {@code true} to evict inside the method's transaction, as a
-	 * call to {@code Cache.evict} does; {@code false} to evict afterwards, as {@code
-	 * @CacheEvict} does by default
+	 * call to {@code Cache.evict} does; {@code false} to evict afterwards, as
+	 * {@code @CacheEvict} does by default
 	 */
 	record Call(Outcome caller, Propagation propagation, Outcome outcome, boolean evictsInside) {
 

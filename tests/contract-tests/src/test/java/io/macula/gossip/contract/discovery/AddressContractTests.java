@@ -112,8 +112,7 @@ class AddressContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "false, false", "false, true", "true, true" })
-	void publishedAddressShouldStayTheSameWhenARefreshChangesServerSettings(boolean inChild,
-			boolean managementPort) {
+	void publishedAddressShouldStayTheSameWhenARefreshChangesServerSettings(boolean inChild, boolean managementPort) {
 		Form form = new Form("/shop", managementPort);
 		try (ConfigurableApplicationContext owner = inChild ? cluster.start(Parent.class)
 				: cluster.start(Shop.class, form.properties("server.servlet.context-path=/shop"));

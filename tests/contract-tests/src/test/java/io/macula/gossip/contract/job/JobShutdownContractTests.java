@@ -89,8 +89,8 @@ class JobShutdownContractTests {
 
 	@ParameterizedTest
 	@MethodSource("applications")
-	void jobThatOutlastsTheShutdownTimeoutShouldBeInterruptedBeforeTheHandover(Class<?> application, Scheduler scheduler,
-			String property) {
+	void jobThatOutlastsTheShutdownTimeoutShouldBeInterruptedBeforeTheHandover(Class<?> application,
+			Scheduler scheduler, String property) {
 		ConfigurableApplicationContext leader = startBoth(application, scheduler, TIMEOUT, property,
 				"spring.task.scheduling.shutdown.await-termination-period=" + (property.contains("await") ? "2s" : ""));
 		assertThat(timeToClose(leader)).isLessThan(LIMIT);

@@ -62,7 +62,8 @@ class UnsetVariableContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Plain.class, InMemory.class, OnLoopback.class, InMemoryWithAutoStartup.class })
-	void propertyShouldKeepItsDefaultWhenItRefersToAnUnsetVariable(Class<?> test, CapturedOutput output) throws Exception {
+	void propertyShouldKeepItsDefaultWhenItRefersToAnUnsetVariable(Class<?> test, CapturedOutput output)
+			throws Exception {
 		List<String> names = SettingNames.all()
 			.stream()
 			// Skip the properties that keep an unresolved placeholder as literal text.

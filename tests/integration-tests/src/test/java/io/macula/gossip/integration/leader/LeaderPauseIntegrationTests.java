@@ -100,8 +100,7 @@ class LeaderPauseIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	@Timeout(1200)
-	void pausedLeaderShouldKeepLeadingWhenAFollowerStopsGracefully(boolean traffic)
-			throws InterruptedException {
+	void pausedLeaderShouldKeepLeadingWhenAFollowerStopsGracefully(boolean traffic) throws InterruptedException {
 		this.leader = this.cluster.launch(LEADER, LONG_PROBE_TIMEOUT);
 		this.leader.awaitAnswer("leader", this.leader.name());
 		if (traffic) {
