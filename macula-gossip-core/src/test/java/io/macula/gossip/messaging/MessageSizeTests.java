@@ -10,7 +10,6 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.fixture.TestCluster;
 import io.macula.gossip.service.GossipClusterBuilder;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,7 +21,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for a maximum message size that is configured above or below the default.
  */
-@Timeout(60)
 class MessageSizeTests {
 
 	/**
@@ -47,8 +45,9 @@ class MessageSizeTests {
 			assertRefused(limit, () -> messenger.send(B, "length", larger));
 			assertRefused(limit, () -> messenger.send(B, "length", larger, Duration.ofSeconds(10)));
 			assertRefused(limit, () -> messenger.call(B, "length", larger, Integer.class));
+			// Without the optimizing compiler, a busy machine encrypts only a few MB a second
 			assertThat(
-					messenger.call(B, "length", new byte[limit - HEADER_BYTES], Integer.class, Duration.ofSeconds(10))
+					messenger.call(B, "length", new byte[limit - HEADER_BYTES], Integer.class, Duration.ofMinutes(1))
 						.join())
 				.as("a message below the limit is still delivered over the same link")
 				.isEqualTo(limit - HEADER_BYTES);
