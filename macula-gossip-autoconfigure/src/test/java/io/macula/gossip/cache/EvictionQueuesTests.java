@@ -95,7 +95,7 @@ class EvictionQueuesTests {
 	}
 
 	@Test
-	void receiverShouldEvictAllKeysOfATypeThatIsARecordOnlyOnTheSender() throws InterruptedException {
+	void whenKeyTypeIsARecordOnSenderButNotOnReceiverShouldEvictAllKeysOfThatType() throws InterruptedException {
 		class Sku {
 
 		}
