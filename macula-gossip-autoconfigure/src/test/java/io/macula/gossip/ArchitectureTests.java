@@ -243,8 +243,8 @@ class ArchitectureTests {
 	}
 
 	/**
-	 * This test reads the source files, because class files do not show imports that are
-	 * used only for Javadoc links or inlined constants.
+	 * This test reads the source files, because class files omit some imports. They omit
+	 * imports that are used only for Javadoc links or inlined constants.
 	 */
 	@Test
 	void sourcesShouldNotImportFromHigherLayers() throws IOException {

@@ -38,8 +38,8 @@ class DocumentedMessagesTests {
 	private static final Pattern EXPLANATION = Pattern.compile("\"explanation\": \\[\\n\\s*\"(.*)\"");
 
 	/**
-	 * The outcomes of receiving an announcement that are not refusals. The documented
-	 * table of refusal reasons omits these outcomes.
+	 * The announcement results that are not refusals. The documented table of refusal
+	 * reasons must omit them.
 	 */
 	private static final Set<AnnouncementResult> NOT_REFUSED = EnumSet.of(AnnouncementResult.ACCEPTED,
 			AnnouncementResult.PROOF, AnnouncementResult.OWN);
