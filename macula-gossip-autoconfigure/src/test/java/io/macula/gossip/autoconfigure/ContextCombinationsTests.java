@@ -188,8 +188,8 @@ class ContextCombinationsTests {
 		}
 
 		/**
-		 * Return the comma-separated names of the auto-configuration classes whose
-		 * packages are hidden from the class loader.
+		 * Return the auto-configuration classes in the hidden packages. The class names
+		 * are separated by commas.
 		 */
 		String missingAutoConfigurations() {
 			List<String> missing = List.of(missing());

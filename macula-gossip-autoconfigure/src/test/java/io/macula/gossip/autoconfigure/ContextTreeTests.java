@@ -52,9 +52,8 @@ class ContextTreeTests {
 						assertThat(each.getBean(Listeners.class).fromEventListener)
 							.containsExactly(NodeName.of("second@127.0.0.1"));
 					}
-					// Do not check the parent context's GossipListener bean, because a
-					// bean with the same name in the child context hides the parent's
-					// bean
+					// Skip the parent context's GossipListener bean. The child context
+					// hides it by defining a bean with the same name.
 					for (ApplicationContext each : List.of(context, child, grandchild)) {
 						assertThat(each.getBean(Listeners.class).fromGossipListener)
 							.containsExactly(NodeName.of("second@127.0.0.1"));

@@ -32,9 +32,10 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests an in-process restart by Spring Boot devtools. The starter is in a jar, so its
- * classes are not reloaded. Other nodes must see the application leave and rejoin once,
- * and no thread may leak. The build copies devtools to {@code target/devtools}.
+ * Tests an in-process restart by Spring Boot devtools. Other nodes must see the
+ * application leave and rejoin once. No thread may leak. The restart reloads the
+ * application's classes, but not the starter's jar. The test loads devtools from
+ * {@code target/devtools}, where the build copies it.
  */
 @Tag("once")
 @Requires(Unix.class)

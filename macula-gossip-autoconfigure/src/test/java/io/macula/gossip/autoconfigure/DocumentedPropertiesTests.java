@@ -152,9 +152,8 @@ class DocumentedPropertiesTests {
 	}
 
 	/**
-	 * Select properties from the configuration metadata with a JsonPath filter. Return a
-	 * map from each property name, without {@code macula.gossip.}, to the value of the
-	 * given attribute.
+	 * Return one metadata attribute of each property that matches the JsonPath filter.
+	 * The keys are the property names without the {@code macula.gossip.} prefix.
 	 */
 	private static Map<String, Object> properties(String filter, String attribute) throws IOException {
 		try (InputStream metadata = Objects.requireNonNull(DocumentedPropertiesTests.class.getClassLoader()

@@ -185,8 +185,8 @@ class GossipAutoConfigurationTests {
 	}
 
 	/**
-	 * The application in this test defines its executor as a plain JDK
-	 * {@link ExecutorService}, not as a Spring {@code TaskExecutor}.
+	 * The application's tasks must not run on the gossip scheduler. This must hold even
+	 * if the application's executor is a plain JDK {@link ExecutorService}.
 	 */
 	@Test
 	void applicationTasksShouldNotRunOnTheGossipScheduler() {

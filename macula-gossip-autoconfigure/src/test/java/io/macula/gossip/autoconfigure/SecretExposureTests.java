@@ -214,9 +214,9 @@ class SecretExposureTests {
 	}
 
 	/**
-	 * Follow the fields of the given object recursively, and return the
-	 * {@code toString()} result of each object that belongs to this library. A debugger
-	 * or a log line would show these strings.
+	 * Return the {@code toString()} results of this library's objects. Find the objects
+	 * by following fields recursively from {@code start}. A debugger or a log line would
+	 * show these strings.
 	 */
 	private static List<String> reachableStrings(Object start) {
 		List<String> texts = new ArrayList<>();
