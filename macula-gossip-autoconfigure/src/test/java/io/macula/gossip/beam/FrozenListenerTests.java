@@ -15,8 +15,8 @@ import org.springframework.context.ApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a suspended JVM, such as one stopped at a debugger breakpoint, does not
- * block Phoenix broadcasts on an Elixir node.
+ * Tests that a suspended JVM does not block Phoenix broadcasts on an Elixir node. A
+ * debugger breakpoint can suspend a JVM in this way.
  */
 @RequiresBeam
 @Tag("slow")

@@ -152,7 +152,7 @@ class PhoenixPubSubTests {
 
 	/**
 	 * Start an Elixir node, link it to the JVM, and only then start Phoenix.PubSub. This
-	 * order occurs when the JVM connects while the Elixir application is still starting.
+	 * simulates a JVM that connects to an Elixir application during its start-up.
 	 */
 	private void startPubSub(ApplicationContext jvm, int pool) throws InterruptedException {
 		this.cluster.startElixir();
