@@ -32,8 +32,8 @@ class NativeImageAdviceTests {
 	public static final class Program {
 
 		public static void main(String[] arguments) throws InterruptedException {
-			// This record overrides equals(). In a native image, the library treats such
-			// a record like a record that lacks a reflection hint.
+			// This record overrides equals() to simulate a missing reflection hint. In a
+			// native image, the library treats both cases alike.
 			record Sku(int number) {
 
 				@Override
