@@ -181,8 +181,7 @@ class ElectionSimulationTests {
 	@Test
 	void clusterShouldHaveOneLeaderIfAnyNodeIsStillLinkedToAMajority() {
 		// Always include random seed 3729, which produces a rare case. The leader has
-		// just enough votes, and the nodes that vote for the leader would prefer a
-		// different candidate.
+		// just enough votes, and its voters would prefer a different candidate.
 		forSeeds(List.of(3729), (random) -> {
 			int size = SimulatedElection.size(random);
 			SimulatedElection cluster = joined(random, size, size / 2 + 1);

@@ -31,8 +31,8 @@ final class JobHistory {
 	private final Map<SimulatedJob, List<long[]>> forgotten = new HashMap<>();
 
 	void started(SimulatedInstance instance) {
-		// Only active instances that declare a job remember when the job last ran. If
-		// there are none, the new instance need not report earlier missed runs.
+		// A job's last run is remembered only by active instances that declare the job.
+		// Without such an instance, earlier missed runs need not be reported.
 		for (SimulatedJob job : instance.jobs.keySet()) {
 			if (this.instances.stream().noneMatch((other) -> other.node.active && other.jobs.containsKey(job))) {
 				forgotten(job, instance.startedAt);
@@ -80,8 +80,8 @@ final class JobHistory {
 	}
 
 	/**
-	 * Verify every recorded job execution. Also verify that each cron run that was due by
-	 * {@code until} was executed or, where required, reported as missed.
+	 * Verify every recorded job execution. Also verify each cron run that was due by
+	 * {@code until}. It must have been executed or, where required, reported as missed.
 	 */
 	void check(long until) {
 		List<SimulatedInstance.Run> runs = runs();
@@ -144,9 +144,8 @@ final class JobHistory {
 	}
 
 	/**
-	 * Return a map whose keys are the trigger times that the logs report as missed. A
-	 * value is true if the log says "was missed", and false if the log says "may have
-	 * been missed".
+	 * Return the trigger times that the logs report as missed. A time maps to true for
+	 * "was missed", and to false for "may have been missed".
 	 */
 	Map<Long, Boolean> reported(SimulatedJob job) {
 		Map<Long, Boolean> times = new HashMap<>();
@@ -163,10 +162,9 @@ final class JobHistory {
 	}
 
 	/**
-	 * Return whether any leader during the given period did not declare the job.
-	 * Followers then log that the leader lacks the job, and do not report each missed
-	 * run. A leader counts for 2 s after it steps down, because followers need that long
-	 * to notice.
+	 * Return whether a leader lacked the job during the given period. Followers then log
+	 * that fact instead of reporting each missed run. Each term of leadership is extended
+	 * by 2 s, because followers notice its end late.
 	 */
 	private boolean leaderLackedJob(SimulatedJob job, long from, long to) {
 		for (Term term : this.terms) {

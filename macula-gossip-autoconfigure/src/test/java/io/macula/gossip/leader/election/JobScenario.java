@@ -116,9 +116,9 @@ final class JobScenario {
 	}
 
 	/**
-	 * Record the jobs whose execution history may be lost when the given instance leaves.
-	 * That history is only in memory, and an instance that started in the last 3 s may
-	 * not have received it yet.
+	 * Record which jobs may lose their execution history when the given instance leaves.
+	 * The history is kept only in memory. An instance may need 3 s after start-up to
+	 * receive it.
 	 */
 	private void leaving(SimulatedInstance instance) {
 		long now = this.cluster.millis();
@@ -182,9 +182,8 @@ final class JobScenario {
 	}
 
 	/**
-	 * Return whether the leader has told the given follower directly that it is the
-	 * leader. After a link reset, a follower waits for the leader to reconnect only if
-	 * this is true.
+	 * Return whether the follower has received the leader's claim to leadership directly.
+	 * Only such a follower waits for the leader to reconnect after a link reset.
 	 */
 	private static boolean follows(SimulatedElection.Node node, SimulatedElection.Node leader) {
 		return node.candidate.hasReportedLastRun() && node.candidate.election()

@@ -481,8 +481,8 @@ final class SimulatedElection {
 
 		@Override
 		public void awaitPauseCheck() {
-			// Nothing to wait for: after a pause, SimulatedInstance itself holds back
-			// jobs until the node knows whether it is still the leader
+			// Nothing to wait for, because SimulatedInstance holds back jobs after a
+			// pause. It releases them once the node knows whether it still leads.
 		}
 
 		@Override

@@ -79,7 +79,7 @@ final class SimulatedInstance {
 	void nodeDown(NodeName name) {
 		Runnable run = () -> {
 			assertThat(this.node.isLeader() && !this.node.isLinked(name))
-				.as("node %s runs its node-down listener only if it is the leader and has no link to node %s",
+				.as("node %s must be the leader, and have no link to %s, to run its node-down listener",
 						this.node, name)
 				.isTrue();
 			this.released.add(name);
