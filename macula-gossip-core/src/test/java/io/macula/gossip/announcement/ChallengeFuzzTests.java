@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Fuzz tests for {@link ChallengeFormat}. Every datagram must be ignored, be refused, or
- * decode to a challenge or response that survives a round trip.
+ * Fuzz tests for {@link ChallengeFormat}. Every datagram must be ignored, refused or
+ * decoded. A decoded challenge or response must survive a round trip.
  */
 class ChallengeFuzzTests {
 

@@ -12,8 +12,8 @@ import io.macula.gossip.testing.ParserCost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Fuzz tests for {@link MaculaFormat}. Every datagram must be refused or decode to an
- * announcement or leave message that survives a round trip.
+ * Fuzz tests for {@link MaculaFormat}. Every datagram must be refused or decoded. A
+ * decoded announcement or leave message must survive a round trip.
  */
 class MaculaAnnouncementFuzzTests {
 
