@@ -148,8 +148,8 @@ class BeamInteropTests {
 	}
 
 	/**
-	 * A BEAM node accepts links as soon as it has a name, which can be well before its
-	 * first announcement.
+	 * The JVM node must link to a restarted BEAM node without waiting for its
+	 * announcement. A BEAM node can accept links long before it first announces itself.
 	 */
 	@Tag("once")
 	@ParameterizedTest(name = "{0}, hidden {1}")
