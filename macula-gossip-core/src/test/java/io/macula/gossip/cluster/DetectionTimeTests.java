@@ -40,8 +40,7 @@ class DetectionTimeTests {
 
 	@Test
 	void nodesShouldDetectMembershipChangesWithinASecond() throws Exception {
-		// Wait for this node before starting the rest, so that it is the node that runs
-		// the embedded EPMD (Erlang's port mapper)
+		// This node must run the embedded EPMD, so let it start before the others
 		JvmPeer first = this.hosts.startOnLoopback("first");
 		Awaitility.await().atMost(Duration.ofSeconds(20)).until(first::isReady);
 		JvmPeer second = this.hosts.startOnLoopback("second");
@@ -79,9 +78,8 @@ class DetectionTimeTests {
 		JvmPeer restarted = this.hosts.startOnLoopback(name);
 		assertSeen(this.hosts.links(), killed, restarted, "up", "down LINK_CLOSED");
 		assertJoined(restarted, "up", "down LINK_CLOSED", "up");
-		// In heartbeat mode, the other nodes do not notice a quick restart and so do not
-		// reply to the restarted node. Allow enough time for their next regular
-		// announcements to reach it.
+		// In heartbeat mode, the restarted node must wait for the regular announcements.
+		// The other nodes do not notice a quick restart, so they send no reply.
 		this.hosts.heartbeat()
 			.assertSeen(killed, HostCluster.UP_WITHIN.plus(JVM_START_TIME), List.of(restarted),
 					this.hosts.heartbeat().names(others(restarted)), "up");

@@ -77,8 +77,8 @@ class DuplicateNameTests {
 	}
 
 	/**
-	 * Two nodes announce the same name from the same host. A joining node therefore
-	 * cannot tell the two nodes apart by their announcements.
+	 * New nodes must link to the older of two nodes that share a name. Announcements
+	 * cannot tell the two apart, because both come from the same host.
 	 */
 	@ParameterizedTest
 	@NullSource

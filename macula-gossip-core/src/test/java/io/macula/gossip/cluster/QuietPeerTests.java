@@ -44,8 +44,8 @@ class QuietPeerTests {
 	private static final Duration TICK_TIME = Duration.ofSeconds(4);
 
 	/**
-	 * Time between two keep-alive frames. The time is longer than the probe timeout, so
-	 * that the test fails if the quiet node is probed by mistake.
+	 * Time between two keep-alive frames. It exceeds the probe timeout, so an unwanted
+	 * probe would time out and fail the test.
 	 */
 	private static final Duration BETWEEN_TICKS = TestCluster.INTERVAL.multipliedBy(7);
 
