@@ -22,10 +22,10 @@ class EpmdResponseFuzzTests {
 	private static final ParserCost COST = new ParserCost(EpmdResponseFuzzTests.class, 64);
 
 	/**
-	 * Extra memory allowance for each line of a name list, expressed as a number of input
-	 * bytes. The test limits the parser's allocations in proportion to the input length.
-	 * A line can need more than that, because an invalid port creates an exception and
-	 * the Jazzer fuzzer allocates memory on each string comparison.
+	 * Extra memory allowance per line of a name list, counted in input bytes. The
+	 * parser's normal allowance is proportional to the input length. A line can exceed it
+	 * for two reasons. An invalid port creates an exception, and the Jazzer fuzzer
+	 * allocates memory for each string comparison.
 	 */
 	private static final int LINE_COST = 128;
 

@@ -8,9 +8,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns off the embedded EPMD's warnings for a test class. Warnings are rate-limited per
- * {@link EpmdRegistry}, so a fuzz test that creates a new registry for each input would
- * otherwise log gigabytes.
+ * Turns off the embedded EPMD's warnings for a test class. A fuzz test would otherwise
+ * log gigabytes. It creates a new {@link EpmdRegistry} for each input, and each registry
+ * has its own rate limit.
  */
 public final class EpmdWarningsOff implements BeforeAllCallback, AfterAllCallback {
 
