@@ -35,8 +35,8 @@ final class BlockedCall {
 	}
 
 	/**
-	 * Wait up to 10 seconds for the call's result. The blocked call's own timeout must be
-	 * longer than 10 seconds, so that the test fails if the call is never woken up.
+	 * Wait up to 10 seconds for the call's result. Give the blocked call a longer timeout
+	 * than that. Otherwise, its timeout could hide a missing wake-up.
 	 */
 	boolean result() throws Exception {
 		return this.task.get(10, TimeUnit.SECONDS);

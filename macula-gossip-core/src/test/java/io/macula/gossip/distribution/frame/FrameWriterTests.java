@@ -95,8 +95,8 @@ class FrameWriterTests {
 	}
 
 	/**
-	 * Write the queued frames on a new thread, so that locks held by the test's thread
-	 * are not recorded as the writer's locks.
+	 * Write the queued frames on a new thread. This keeps the test thread's locks out of
+	 * the recorded locks.
 	 */
 	private void write(boolean fragments) throws Exception {
 		FutureTask<Void> task = new FutureTask<>(() -> {
@@ -108,8 +108,8 @@ class FrameWriterTests {
 	}
 
 	/**
-	 * An output stream that records each write as one packet, together with the
-	 * {@code synchronized} locks that the writing thread holds.
+	 * An output stream that records each write as one packet. It also records which
+	 * {@code synchronized} locks the writing thread holds.
 	 */
 	private static final class Packets extends OutputStream {
 

@@ -201,7 +201,7 @@ class OutgoingFramesTests {
 		frames.offer(new byte[] { 1 });
 		writer.replyToTick();
 		assertThat(frames.poll())
-			.as("a received keep-alive frame gets no separate reply if a data frame is already queued")
+			.as("no keep-alive reply is sent if a data frame is already queued")
 			.containsExactly(1);
 		assertThat(frames.poll()).isNull();
 	}

@@ -89,9 +89,9 @@ class ProgressTrackingOutputTests {
 	}
 
 	/**
-	 * If a write blocks and then completes, the remote node must have read some data. A
-	 * single short delay does not prove this, because the writing thread may only have
-	 * been waiting for a CPU.
+	 * A blocked write that completes must count as progress. It shows that the remote
+	 * node has read some data. A single short delay must not count, because the thread
+	 * may just have waited for a CPU.
 	 */
 	@Test
 	void outputShouldReportProgressWhenABlockedWriteCompletes() throws Exception {
