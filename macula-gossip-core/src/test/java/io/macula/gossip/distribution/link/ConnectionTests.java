@@ -19,8 +19,8 @@ class ConnectionTests {
 	@Test
 	@Requires(LoopbackAliases.class)
 	void connectionOnALoopbackAliasShouldNotReportItsLocalAddressAsLost() throws Exception {
-		// Real nodes use 127.0.1.1, because Debian maps the machine's host name to this
-		// address
+		// Test with 127.0.1.1, because nodes on Debian often use this address. Debian
+		// maps the machine's host name to it.
 		InetAddress alias = InetAddress.getByName("127.0.1.1");
 		try (ServerSocket server = new ServerSocket(0, 1, alias);
 				Socket client = new Socket(alias, server.getLocalPort());

@@ -30,10 +30,10 @@ class DialTests {
 	}
 
 	/**
-	 * After a graceful close, the operating system would keep retransmitting lost
-	 * handshake data. The remote node could then complete the cancelled handshake, even
-	 * if the two nodes had meanwhile linked over a different connection. A TCP reset
-	 * prevents this.
+	 * Cancelling a dial must reset its TCP connection. After a graceful close, the
+	 * operating system would keep retransmitting lost handshake data. The remote node
+	 * could then complete the cancelled handshake. That could happen even after the nodes
+	 * have linked over another connection.
 	 */
 	@Test
 	void cancellingADialShouldResetItsTcpConnection() throws Exception {

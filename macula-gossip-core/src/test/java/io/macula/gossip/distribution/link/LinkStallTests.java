@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for stall detection in {@link Link}. A link's reader thread can block during a
- * TLS key update. The socket's read timeout does not cover this case, so the link needs a
- * separate check.
+ * Tests for stall detection in {@link Link}. A link must close if its reader thread is
+ * stuck. That can happen during a TLS key update, where the socket's read timeout does
+ * not apply.
  */
 class LinkStallTests {
 

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for write failures in {@link Link}. Writes fail once the remote node has closed
- * the connection, but that node's last messages may still be waiting to be read.
+ * Tests for write failures in {@link Link}. The link must still deliver the frames that
+ * it has received. A write can fail before the remote node's last frames have been read.
  */
 class LinkWriteFailureTests {
 
