@@ -216,9 +216,8 @@ class BeamMessageTests {
 	void javaNodeShouldStopMonitoringAnErlangProcessAfterASuccessfulCall() throws Exception {
 		server("{reply, {Request, is_pid(element(1, From))}}");
 		assertThat(call(Term.of(7)).get()).hasToString("{7,true}");
-		// The Java node stops monitoring the called process shortly after the call
-		// returns, so the test must poll. The query ignores monitors held by local Erlang
-		// processes, because Erlang's code loader may also monitor the called process.
+		// Poll, because the Java node removes its monitor shortly after the call returns.
+		// Ignore local monitors, because Erlang's code loader may hold one too.
 		Awaitility.await("the Java node no longer monitors the called process")
 			.until(() -> this.beam
 				.eval("[P || P <- element(2, process_info(whereis(server), monitored_by)), node(P) =/= node()]")

@@ -33,9 +33,9 @@ class CrossingConnectionsTests {
 	private static final NodeName LESSER = NodeName.of("a@127.0.0.1");
 
 	/**
-	 * How long a test leaves a connection attempt unanswered. The delay is long enough
-	 * for the dialling node to treat its attempt as stalled, and to accept an incoming
-	 * connection from the other node.
+	 * How long a test leaves a connection attempt unanswered. After this delay, the
+	 * dialling node treats its attempt as stalled. It then accepts a connection from the
+	 * other node.
 	 */
 	private static final long STUCK_NANOS = TimeUnit.MILLISECONDS.toNanos(600);
 

@@ -77,9 +77,9 @@ class ForwardedCallTests {
 	}
 
 	/**
-	 * A failed call produces an exit signal for the calling process, which does not run
-	 * on the forwarding node. An Erlang node closes the link if it receives a signal for
-	 * a process on a different node.
+	 * The forwarding node must not receive the exit signal of a failed call. That signal
+	 * is for the calling process, which runs on another node. An Erlang node closes the
+	 * link if it receives such a misdirected signal.
 	 */
 	@Test
 	void whenForwardedCallFailsShouldSendNoExitSignalToTheForwardingNode() throws Exception {
