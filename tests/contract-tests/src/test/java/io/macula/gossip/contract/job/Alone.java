@@ -17,8 +17,8 @@ enum Alone {
 			"spring.autoconfigure.exclude=io.macula.gossip.autoconfigure.leader.GossipLeaderAutoConfiguration"),
 
 	/**
-	 * Standalone mode. The {@code interfaces} property is a precaution: a version of the
-	 * starter without standalone mode would otherwise use the real network.
+	 * Standalone mode. The {@code interfaces} property keeps the test off the real
+	 * network, even if standalone mode is ignored.
 	 */
 	STANDALONE("macula.gossip.standalone=true", "macula.gossip.interfaces=127.0.0.1");
 

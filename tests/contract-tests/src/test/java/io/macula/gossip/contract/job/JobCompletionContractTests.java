@@ -146,8 +146,8 @@ class JobCompletionContractTests {
 			closed.complete(true);
 		};
 		this.steps.mayContinue.complete(true);
-		// If close() waited for the job that called it, close() would block until its 20
-		// s timeout
+		// close() must not wait for the job that called it. Such a wait would last 20 s,
+		// so allow only 15 s.
 		assertThat(closed).succeedsWithin(Duration.ofSeconds(15));
 		assertThat(Warnings.in(output)).isEmpty();
 	}

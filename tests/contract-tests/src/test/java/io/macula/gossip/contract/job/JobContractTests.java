@@ -26,8 +26,9 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a healthy cluster or a standalone instance runs each job like a single plain
- * Spring instance: equally often, and on the same scheduler.
+ * Tests that jobs behave as they do in a single plain Spring instance. Each job must run
+ * equally often, and on the same scheduler. This applies to a healthy cluster and to a
+ * standalone instance.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class JobContractTests {

@@ -47,8 +47,8 @@ class LongJobRecipeContractTests {
 	private static final Duration REMAINING_WORK = Duration.ofSeconds(25);
 
 	/**
-	 * Whether this Spring Boot version interrupts jobs on virtual threads despite the
-	 * documented settings, as versions before 3.5.5 do.
+	 * Whether Spring Boot interrupts jobs on virtual threads despite the documented
+	 * settings. Versions before 3.5.5 do.
 	 */
 	private static final boolean INTERRUPTS_VIRTUAL_THREADS = SpringBootVersion.getVersion().matches("3\\.5\\.[0-4]");
 

@@ -41,9 +41,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests a follower that loses its link to the leader. The follower's node-down listener
- * then calls leader-only methods. These calls run if the leader has crashed, and are
- * skipped if only the link was reset. Calls from reactive code or an event loop cannot
- * wait to learn which case applies, so they are always skipped.
+ * then calls leader-only methods. These calls must run if the leader has crashed. They
+ * must be skipped if only the link was reset. Reactive code and event loops cannot wait
+ * to learn the cause. Their calls are therefore always skipped.
  */
 @Tag("slow")
 @Requires(Lan.Possible.class)

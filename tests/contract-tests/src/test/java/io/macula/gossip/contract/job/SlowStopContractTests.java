@@ -228,8 +228,8 @@ class SlowStopContractTests {
 	static class OnAnExecutorThatWaits extends Application {
 
 		/**
-		 * Create an executor that waits for its tasks at shutdown, as Spring Boot's
-		 * executor does with virtual threads and {@code await-termination}.
+		 * Create an executor that waits for its tasks at shutdown. It imitates Spring
+		 * Boot's virtual-thread executor with {@code await-termination} enabled.
 		 */
 		@Bean
 		static SimpleAsyncTaskExecutor taskExecutor() {

@@ -33,8 +33,8 @@ import org.springframework.context.event.EventListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a standalone instance runs leader-only methods as plain Spring would, from
- * the creation of the first bean to the destruction of the last.
+ * Tests that a standalone instance runs leader-only methods as plain Spring would. This
+ * must also hold while beans are being created or destroyed.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class StandaloneJobContractTests {
