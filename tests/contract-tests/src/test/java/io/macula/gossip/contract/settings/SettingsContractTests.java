@@ -30,9 +30,9 @@ import org.springframework.util.PatternMatchUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests each setting in {@code settings.txt}. A lone node must be healthy, and two nodes
- * must link and elect one leader. This must also hold if only one node has the setting,
- * unless the manual says that all nodes must agree on it.
+ * Tests each setting in {@code settings.txt}. A lone node must be healthy. Two nodes must
+ * link and elect one leader, even if only one has the setting. The exceptions are
+ * settings that the manual requires to match on all nodes.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class SettingsContractTests {
