@@ -104,9 +104,9 @@ abstract class AbstractValueContract {
 		List<String> results = new ArrayList<>();
 		for (Route route : Route.values()) {
 			String actual = send(SAMPLES.get(name), route, output);
-			// The sender of a response does not know which type the caller will read it
-			// as. So the sender warns only if data would be lost silently. For a
-			// response, the following results are accepted in place of a warning.
+			// A response needs a warning only if data would be lost silently. Its sender
+			// cannot check more, because it does not know the caller's target type. So
+			// accept these results in place of a warning.
 			boolean noWarningNeeded = route == Route.RESPONSE
 					&& Set.of("lost", "equal", "only the receiver warns").contains(actual);
 			results.add((noWarningNeeded && expected.equals("warns")) ? expected : actual);
