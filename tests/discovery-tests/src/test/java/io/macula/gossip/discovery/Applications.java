@@ -70,13 +70,13 @@ final class Applications extends LoopbackApplications {
 	}
 
 	/**
-	 * Send batches of ten calls to the {@code orders} service, until the set of
-	 * responding instances in one batch matches the given labels.
+	 * Wait until exactly the instances with the given labels respond. Each attempt sends
+	 * ten calls to the {@code orders} service.
 	 */
 	static void awaitAnswersFrom(ConfigurableApplicationContext caller, String... labels) {
 		RestClient client = caller.getBean(RestClient.Builder.class).build();
-		// Wait only 10 s, so that the test fails if the instance list changes only when
-		// LoadBalancer's 35 s cache expires. Poll slowly, because each poll sends ten
+		// The instance list must change promptly. LoadBalancer's cache expires after 35 s
+		// in any case, so wait only 10 s. Poll slowly, because each poll sends ten
 		// requests.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))

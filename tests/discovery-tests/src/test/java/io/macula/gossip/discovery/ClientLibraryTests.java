@@ -193,8 +193,8 @@ class ClientLibraryTests {
 	}
 
 	/**
-	 * Return the health URLs of a service's instances that Spring Boot Admin reports as
-	 * up.
+	 * Return the health URLs of a service's instances. Include only the instances that
+	 * Spring Boot Admin reports as up.
 	 */
 	private static List<String> healthUrls(ConfigurableApplicationContext admin, String service) {
 		return JsonPath.read(get(admin, "/instances").substring("200 ".length()),
@@ -203,10 +203,9 @@ class ClientLibraryTests {
 	}
 
 	private static void awaitResponse(ConfigurableApplicationContext server, String path, String start) {
-		// Wait only 10 s, so that stale routes fail the test. A longer wait would hide
-		// them, because the starter repeats a HeartbeatEvent after 30 s and
-		// LoadBalancer's cache expires after 35 s. Poll slowly, so that a route refresh
-		// in progress can finish first.
+		// The routes must be updated promptly, so wait only 10 s. After 30 s, a repeated
+		// HeartbeatEvent would refresh them in any case. After 35 s, LoadBalancer's cache
+		// would also expire. Poll slowly, so that a running route refresh can finish.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.pollInterval(Duration.ofMillis(100))
@@ -288,9 +287,9 @@ class ClientLibraryTests {
 		private final AtomicReference<Mono<Route>> nextRefresh = new AtomicReference<>(Mono.empty());
 
 		/**
-		 * Return a route locator that lets a test delay the next route refresh. The
-		 * locator must be an instance of one of Gateway's own classes. With a custom
-		 * locator class, the starter would repeat each HeartbeatEvent.
+		 * Return a route locator that lets a test delay the next route refresh. It uses
+		 * one of Gateway's own classes. A custom class would make the starter repeat each
+		 * HeartbeatEvent, which could hide stale routes.
 		 */
 		@Bean
 		RouteLocator slowRoutes() {

@@ -53,8 +53,8 @@ final class Load implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until the set of instances that answered 100 consecutive new calls matches the
-	 * given labels.
+	 * Wait until exactly the instances with the given labels answer. The check covers the
+	 * latest 100 calls, which must all be new.
 	 */
 	void awaitAnswersOnlyFrom(String... labels) {
 		int start = outcomes().size();
