@@ -109,9 +109,9 @@ class NonBlockingTests {
 		}
 
 		/**
-		 * Evict a cache entry, and start loading it again before the eviction is
-		 * repeated. The entry is evicted twice: immediately by Spring, and later by the
-		 * starter.
+		 * Evict a cache entry, and start reloading it during the eviction. Spring evicts
+		 * the entry immediately, and the starter evicts it again later. The reload starts
+		 * between these two steps.
 		 */
 		private static CompletableFuture<?> evictDuringLoad(Program program) {
 			String currency = String.valueOf(System.nanoTime());
