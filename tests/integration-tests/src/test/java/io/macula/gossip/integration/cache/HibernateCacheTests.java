@@ -33,8 +33,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
- * Tests that the endpoint and the log report that cluster eviction does not cover the
- * regions of Hibernate's second-level cache.
+ * Tests for Hibernate's second-level cache, whose regions are not covered by cluster
+ * eviction. Both the endpoint and the log must report this.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
