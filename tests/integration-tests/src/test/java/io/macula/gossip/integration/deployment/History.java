@@ -17,8 +17,8 @@ import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Assertions on the requests, job executions and events that the {@link Shop} processes
- * have printed during a deployment test.
+ * Assertions on the output of the {@link Shop} processes in a deployment test. They cover
+ * requests, job executions and events.
  */
 final class History {
 
@@ -124,8 +124,8 @@ final class History {
 	}
 
 	/**
-	 * Check that each new leader runs the daily job once. A new leader must skip the job
-	 * if any instance has run it since that leader joined the cluster.
+	 * Check when new leaders run the daily job. A new leader must run it once, unless it
+	 * has already run. Only runs since that leader joined the cluster count.
 	 */
 	void assertTheDailyJobFollowedTheRule() {
 		List<Run> runs = new ArrayList<>();
@@ -234,9 +234,8 @@ final class History {
 		for (int i = 1; i < begins.size(); i++) {
 			Begin before = begins.get(i - 1);
 			Begin next = begins.get(i);
-			// An execution takes longer than 1 s if its process was paused. Ignore the
-			// gap after such an execution, because Spring does not start a job that is
-			// still running.
+			// Ignore the gap after an execution that took longer than 1 s. Its process
+			// was paused, and Spring does not start a job that is still running.
 			boolean stretched = runs.stream()
 				.anyMatch((run) -> run.begin() == before.at() && run.end() - run.begin() > SECOND);
 			if (before.process() != next.process() && !stretched) {
