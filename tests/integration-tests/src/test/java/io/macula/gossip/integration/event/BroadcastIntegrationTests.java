@@ -80,8 +80,8 @@ class BroadcastIntegrationTests {
 		healthy.name();
 		sender.awaitAnswer("members", 3);
 
-		// The events total 150 MB, so the sender's 128 MB heap would overflow if it
-		// queued them all for the blocked receiver
+		// The sender must not queue every event for the blocked receiver. The events
+		// total 150 MB, which would overflow the sender's 128 MB heap.
 		long unreachable = flood(sender, 15000);
 		healthy.awaitAnswer("flooded", 15000);
 		assertThat(unreachable).isGreaterThan(14000);
@@ -95,8 +95,8 @@ class BroadcastIntegrationTests {
 			.untilAsserted(() -> assertThat(blocked.printed("missed")).containsExactly(String.valueOf(unreachable)));
 		assertThat(blocked.ask("flooded")).isEqualTo(String.valueOf(15000 - unreachable));
 
-		// When the sender crashes, the receiver clears its cache, because the sender may
-		// have changed data without sending the eviction
+		// The receiver must clear its cache when the sender crashes. The sender may have
+		// changed data without sending the eviction.
 		sender.kill();
 		blocked.awaitAnswer("price ACME", 3);
 	}
