@@ -62,8 +62,8 @@ class LeaderJobTests {
 		first.getBean(Leadership.class).yield();
 		awaitRuns(second, "construct", "daily on scheduling-1", "ready", "runner");
 		second.getBean(Leadership.class).yield();
-		// Wait only 10 s, so that the test fails if leadership moves only when the 20 s
-		// handover timeout expires
+		// Leadership must move promptly. The handover times out after 20 s in any case,
+		// so wait only 10 s.
 		Awaitility.await().atMost(Duration.ofSeconds(10)).until(first.getBean(Leadership.class)::isLeader);
 		awaitRuns(first, "construct", "daily on scheduling-1", "ready", "runner");
 	}
@@ -86,12 +86,12 @@ class LeaderJobTests {
 		Awaitility.await().until(first.getBean(Leadership.class)::isLeader);
 		Leadership second = this.cluster.start("orders", Jobs.class, LEADER, "macula.gossip.interval=30s")
 			.getBean(Leadership.class);
-		// Wait only 10 s, so that the test fails if the second instance learns who leads
-		// only after its next announcement, 30 s later
+		// The second instance must learn promptly who leads. Its next announcement would
+		// reveal the leader after 30 s, so wait only 10 s.
 		Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> second.getLeader().isPresent());
 		first.close();
-		// Wait only 10 s, so that the test fails if the second instance waits for the 20
-		// s handover timeout or for its 60 s search for other nodes
+		// The second instance must take over immediately, so wait only 10 s. It must not
+		// wait for the handover timeout (20 s) or the search for other nodes (60 s).
 		Awaitility.await().atMost(Duration.ofSeconds(10)).until(second::isLeader);
 	}
 

@@ -32,8 +32,8 @@ class LeaderProcessIntegrationTests {
 			Instance second = cluster.launch(LEADER);
 			second.awaitAnswer("leader", first.name());
 			first.writeLine(command);
-			// Wait only 15 s. The shutdown would take 20 s if it waited for the thread
-			// that called System.exit.
+			// The shutdown must not wait for the thread that called System.exit. Such a
+			// wait would last 20 s, so allow only 15 s.
 			Awaitility.await().atMost(Duration.ofSeconds(15)).until(() -> !first.isAlive());
 			second.awaitAnswer("leader", second.name());
 			assertThat(first.log()).contains("has left").doesNotContain("has not returned");

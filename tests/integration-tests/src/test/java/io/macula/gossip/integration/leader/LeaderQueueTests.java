@@ -99,8 +99,8 @@ class LeaderQueueTests {
 	}
 
 	private static void sendUntil(List<Integer> sent, BooleanSupplier done) {
-		// Wait only 10 s, so that the test fails if a stuck listener delays the handover
-		// until the 20 s handover timeout expires
+		// A listener must not delay the handover. The handover times out after 20 s in
+		// any case, so wait only 10 s.
 		Awaitility.await().atMost(Duration.ofSeconds(10)).pollInterval(Duration.ofMillis(10)).until(() -> {
 			new JmsTemplate(CONNECTIONS).convertAndSend("orders", sent.size());
 			sent.add(sent.size());

@@ -105,8 +105,8 @@ class LeaderRuleTests {
 		ApplicationContext first = start(Runners.class, "blocked");
 		start(Runners.class, "new");
 		first.getBean(Leadership.class).yield();
-		// Wait only 10 s, so that the test fails if the new leader starts its first
-		// runner only when the 20 s handover timeout expires
+		// The new leader must start its first runner promptly. The handover times out
+		// after 20 s in any case, so wait only 10 s.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.during(Duration.ofMillis(500))
@@ -169,9 +169,8 @@ class LeaderRuleTests {
 		first.getBean(Leadership.class).yield();
 		Awaitility.await().during(Duration.ofMillis(2500)).until(() -> !second.isLeader());
 		release.complete(null);
-		// The handover must finish as soon as the listener returns. Wait only 10 s, so
-		// that the test fails if leadership moves only when the 20 s handover timeout
-		// expires.
+		// The handover must finish as soon as the listener returns. It times out after
+		// 20 s in any case, so wait only 10 s.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.untilAsserted(() -> assertThat(output.getOut()).containsPattern("WARN.*were missed"));

@@ -47,8 +47,8 @@ class LeaderTests {
 
 	@Test
 	void leaderShouldHandOverWhenItYieldsOrStopsBeingReady() {
-		// The first two instances must not become the leader of "orders": the first has
-		// leadership disabled, and the second belongs to a different application
+		// The first two instances must not become the leader of "orders". The first has
+		// leadership disabled. The second belongs to a different application.
 		this.cluster.start("orders", Application.class);
 		ApplicationContext billing = this.cluster.start("billing", Application.class, LEADER);
 		ApplicationContext first = this.cluster.start("orders", Application.class, LEADER, "spring.jmx.enabled=true",
@@ -108,8 +108,8 @@ class LeaderTests {
 	}
 
 	/**
-	 * Wait until the instance is the leader and Spring Integration has started the
-	 * endpoint that has the {@code leader} role.
+	 * Wait until the instance is the leader. Also wait until Spring Integration has
+	 * started the endpoint with the {@code leader} role.
 	 */
 	private static void awaitLeader(ApplicationContext context) {
 		Awaitility.await()
