@@ -69,8 +69,8 @@ class SilentPeerTests {
 			.during(Duration.ofSeconds(3))
 			.until(() -> instances.stream().noneMatch(Leadership::isLeader));
 		setPeers(this.first, this.second);
-		// Wait only 10 s, because after 60 s an instance leads even if no peer has
-		// responded
+		// A leader must be elected as soon as a peer responds. After 60 s, an instance
+		// leads in any case, so wait only 10 s.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.until(() -> instances.stream().allMatch((each) -> each.getLeader().isPresent()));
@@ -80,8 +80,8 @@ class SilentPeerTests {
 	@Test
 	void whenPeerListContainsTheInstanceItselfShouldLeadWithoutWaitingForOtherPeers() {
 		setPeers(this.first, this.second);
-		// Wait only 10 s, because after 60 s an instance leads even if no peer has
-		// responded
+		// The instance must lead without a response from the other peer. After 60 s, it
+		// leads in any case, so wait only 10 s.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.until(start(this.first, LEADER).getBean(Leadership.class)::isLeader);
