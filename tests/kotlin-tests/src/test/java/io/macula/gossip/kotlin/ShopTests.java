@@ -153,8 +153,8 @@ class ShopTests {
 		Awaitility.await().until(() -> jobs.getTicks().get() > 2);
 		(suspendEndsLast ? jobs.getMonoMayEnd() : jobs.getSuspendMayEnd()).complete(true);
 		this.here.getBean(Leadership.class).yield();
-		// Wait only 10 s, because after 20 s the new leader starts a job even if the
-		// previous leader is still running it
+		// The new leader must start only the job that the previous leader has finished.
+		// After 20 s, it starts both jobs in any case, so wait only 10 s.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.during(Duration.ofSeconds(1))
