@@ -131,8 +131,9 @@ class GrpcTests {
 				.filter((line) -> line.contains("Failed to resolve name"))
 				.map((line) -> OffsetDateTime.parse(line.split(" ")[0]))
 				.toList(), (times) -> times.size() >= 5);
-		// gRPC logs the first two warnings together. It waits at least 0.8 s, 1.3 s and 2
-		// s before the next three warnings. A slow machine only lengthens these delays.
+		// gRPC must back off between retries. It logs the first two warnings together.
+		// The next three follow after at least 0.8 s, 1.3 s and 2 s. A slow machine only
+		// lengthens these delays.
 		assertThat(Duration.between(warnings.get(0), warnings.get(4))).isGreaterThan(Duration.ofSeconds(2));
 		awaitLabels(caller.getBean(Client.class),
 				"UNAVAILABLE: The cluster has no ready instance of 'orders' with a gRPC server");
@@ -238,8 +239,8 @@ class GrpcTests {
 	}
 
 	private static void awaitLabels(Client client, String... labels) {
-		// Wait only 10 s. During a longer wait, gRPC would repeat the look-up by itself,
-		// and the test would pass even if the resolver had missed an update.
+		// The resolver must pass on each update promptly. gRPC eventually repeats the
+		// look-up in any case, so wait only 10 s.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.pollInterval(Duration.ofMillis(100))
