@@ -91,7 +91,7 @@ class ContainerNetworksIntegrationTests {
 		backAt = Instant.now();
 		awaitAll();
 		assertThat(this.onBoth.nodeName())
-			.as("the node keeps its new name after it is reconnected to the network that it lost")
+			.as("the node keeps its new name after it rejoins the disconnected network")
 			.isEqualTo(otherName);
 		assertThat(this.onLeft.seen()).containsExactly(name + " is down: UNRESPONSIVE", otherName + " is up");
 		assertThat(this.onLeft.timeOf(otherName + " is up")).isBefore(backAt.plus(TWO_INTERVALS));
@@ -99,14 +99,14 @@ class ContainerNetworksIntegrationTests {
 		assertThat(this.alsoOnBoth.seen()).containsExactlyInAnyOrder(name + " is down: UNRESPONSIVE",
 				otherName + " is up");
 		String rightName = this.onRight.nodeName();
-		assertThat(this.onBoth.seenOf(rightName)).as("a node reconnects to the other nodes after it changes its name")
+		assertThat(this.onBoth.seenOf(rightName)).as("after changing its name, a node reconnects to the other nodes")
 			.containsExactly(rightName + " is down: STOPPED", rightName + " is up");
 		for (SampleContainer other : List.of(this.onLeft, this.alsoOnBoth)) {
 			String linkedOverLeft = other.nodeName();
 			List<String> seen = this.onBoth.seenOf(linkedOverLeft);
 			assertThat(seen).hasSize(2).last().isEqualTo(linkedOverLeft + " is up");
 			assertThat(seen.get(0))
-				.as("a link on the lost network closes when it times out or when the node changes its name")
+				.as("either a timeout or the node's name change closes a link on the disconnected network")
 				.isIn(linkedOverLeft + " is down: STOPPED", linkedOverLeft + " is down: UNRESPONSIVE");
 		}
 	}

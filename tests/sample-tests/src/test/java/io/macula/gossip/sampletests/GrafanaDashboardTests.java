@@ -27,8 +27,8 @@ import org.springframework.web.client.RestClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Checks every meter, label and label value in the Grafana dashboard's queries against
- * the sample's Prometheus endpoint.
+ * Tests the queries of the Grafana dashboard. The sample's Prometheus endpoint must serve
+ * every meter, label and label value that they use.
  */
 @SpringBootTest(classes = SampleApplication.class, webEnvironment = WebEnvironment.RANDOM_PORT,
 		properties = "management.prometheus.metrics.export.enabled=true")

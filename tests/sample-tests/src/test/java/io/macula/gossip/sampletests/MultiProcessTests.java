@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs several processes of the sample application. Tests that the Actuator endpoint, the
- * health status and the logged events of each process reflect the current membership.
+ * Tests that each process of the sample application reports the current membership. The
+ * test checks the Actuator endpoint, the health status and the logged events.
  */
 @Timeout(240)
 @Requires(Unix.class)

@@ -124,8 +124,8 @@ public final class SampleContainer extends GenericContainer<SampleContainer> {
 	}
 
 	/**
-	 * Return the index of the Docker host's network interface that connects this
-	 * container to the bridge.
+	 * Return the index of this container's bridge port. A bridge port is a network
+	 * interface on the Docker host.
 	 */
 	public String bridgePort() {
 		return bash("read -r port </sys/class/net/eth0/iflink; echo -n $port");
