@@ -81,7 +81,7 @@ class HandshakeFloodTests {
 				try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), a.node().port())) {
 					socket.shutdownOutput();
 					assertThat(socket.getInputStream().read())
-						.as("the node closes the connection when the client stops sending before the handshake is complete")
+						.as("the node closes the connection if the client stops sending mid-handshake")
 						.isEqualTo(-1);
 				}
 			}
@@ -91,9 +91,9 @@ class HandshakeFloodTests {
 	}
 
 	/**
-	 * If a new connection uses the name of an already linked node, the handshake thread
-	 * probes the existing link and waits for a response. The thread must stop waiting
-	 * when the new connection is evicted.
+	 * A handshake thread must stop waiting when its connection is evicted. Each
+	 * connection here uses the name of a linked node. Its thread therefore probes the
+	 * existing link and waits for a response.
 	 */
 	@Test
 	void connectionsThatReuseTheNameOfALinkedNodeShouldNotLeakThreads() throws Exception {

@@ -263,7 +263,7 @@ class HostileLinkTests {
 			assertThat(a.next()).startsWith("failed evil@127.0.0.1: ");
 			evil.setSoTimeout(1);
 			assertThatExceptionOfType(SocketTimeoutException.class)
-				.as("the node does not dial again with a cookie that is configured only for incoming connections")
+				.as("the node does not redial with its incoming-only cookie")
 				.isThrownBy(evil::accept);
 		}
 	}

@@ -86,8 +86,9 @@ class LinkCapTests {
 	}
 
 	/**
-	 * The node under test accepts both a secret cookie and the publicly known cookie.
-	 * Nodes are configured this way while an open cluster migrates to a secret.
+	 * The node under test accepts both a secret cookie and the public cookie. This setup
+	 * occurs while an open cluster migrates to a secret. Only users of the public cookie
+	 * must connect from the address in their name.
 	 */
 	@Test
 	void nodeUsingThePublicCookieShouldBeRefusedWhenItsNameDoesNotMatchItsAddress() throws Exception {

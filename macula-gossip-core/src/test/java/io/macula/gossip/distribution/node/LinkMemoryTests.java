@@ -41,8 +41,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests that incoming messages stay within the memory budget that all links share, and
- * that their memory is released.
+ * Tests the memory budget that all links share. Incoming messages must stay within the
+ * budget, and their memory must be released.
  */
 @Tag("once")
 @Timeout(60)
@@ -120,7 +120,7 @@ class LinkMemoryTests {
 			link.awaitRead();
 			assertThat(incoming.held()).isBetween(1L, BUDGET);
 			assertThat(a.node().droppedMessages())
-				.as("number of messages (out of 30) dropped because the memory budget was exhausted")
+				.as("some of the 30 messages are dropped because the memory budget is exhausted")
 				.isBetween(1L, 20L);
 			this.handlers.take().run();
 			assertThat(incoming.held()).isZero();
@@ -146,7 +146,7 @@ class LinkMemoryTests {
 			link.awaitRead();
 			assertThat(incoming.held()).isBetween(FRAME / 2L, BUDGET);
 			assertThat(a.node().droppedMessages())
-				.as("number of messages (out of 30) dropped because the memory budget was exhausted")
+				.as("some of the 30 messages are dropped because the memory budget is exhausted")
 				.isBetween(1L, 20L);
 			this.handlers.take().run();
 			assertThat(incoming.held()).isZero();

@@ -134,9 +134,9 @@ final class RawLink implements AutoCloseable {
 
 	/**
 	 * Wait until the real node has read everything written so far. This method asks to
-	 * monitor a process that does not exist, and waits for the error reply. A keep-alive
-	 * would not work here, because the real node does not answer every keep-alive and
-	 * also sends its own.
+	 * monitor a nonexistent process, and waits for the error reply. A keep-alive would
+	 * not work, because the real node does not always answer one. That node also sends
+	 * keep-alives unprompted.
 	 */
 	void awaitRead() throws IOException {
 		AtomTerm node = AtomTerm.of(this.self.name().value());

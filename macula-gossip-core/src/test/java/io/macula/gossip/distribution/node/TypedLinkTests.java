@@ -28,8 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a node sends type information only to remote nodes that advertised support
- * for type information in the handshake.
+ * Tests that a node sends type information only to nodes that support it. A node
+ * advertises that support in the handshake.
  */
 @Timeout(60)
 class TypedLinkTests {

@@ -14,8 +14,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a visible Java node does not disrupt the Erlang/OTP services that involve
- * all visible nodes, such as {@code global}, {@code pg} and multicalls.
+ * Tests that a visible Java node does not disrupt Erlang/OTP's cluster-wide services.
+ * Examples are {@code global}, {@code pg} and multicalls, which involve every visible
+ * node.
  */
 @RequiresBeam
 @Timeout(120)
