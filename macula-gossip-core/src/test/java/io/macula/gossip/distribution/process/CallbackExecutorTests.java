@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link CallbackExecutor}. While the executor is open, the callback for a
- * call's response must not run on the thread that received the response.
+ * Tests for {@link CallbackExecutor}. A response callback must not run on the thread that
+ * received the response. This rule applies while the executor is open.
  */
 @Timeout(30)
 class CallbackExecutorTests {

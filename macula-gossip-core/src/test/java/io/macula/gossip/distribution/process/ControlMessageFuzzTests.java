@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Fuzz tests for {@link ControlMessage}. Every frame must either parse to a message that
- * survives a round trip, or cause an {@link IOException}, which closes the link.
+ * Fuzz tests for {@link ControlMessage}. Every frame must parse or cause an
+ * {@link IOException}. A parsed message must survive a round trip.
  */
 class ControlMessageFuzzTests {
 
@@ -30,9 +30,9 @@ class ControlMessageFuzzTests {
 	private static final ParserCost COST = new ParserCost(ControlMessageFuzzTests.class, 400);
 
 	/**
-	 * The test limits the parser's memory use in proportion to the input length.
-	 * Decompression needs extra memory, so the test adds this many bytes to the input
-	 * length for each compressed term.
+	 * Allowance for decompressing one term, in input bytes. The parser's memory limit is
+	 * proportional to the input length. Each compressed term adds this allowance to that
+	 * length.
 	 */
 	private static final long INFLATED = 2L * LIMITS.bytes() / 400 + LIMITS.elements();
 
