@@ -21,9 +21,9 @@ class TermFuzzTests {
 	private static final ParserCost COST = new ParserCost(TermFuzzTests.class, 400);
 
 	/**
-	 * The number of bytes that {@link #COST} adds to the length of a compressed input,
-	 * because decompression needs extra memory. The value allows for two buffers of the
-	 * maximum term size, and for the maximum number of decoded values.
+	 * Allowance for decompression, in input bytes. {@link #COST} adds it to the length of
+	 * a compressed input. It covers two buffers of the maximum term size, plus the
+	 * maximum number of decoded values.
 	 */
 	private static final long INFLATED = 2L * LIMITS.bytes() / 400 + LIMITS.elements();
 
