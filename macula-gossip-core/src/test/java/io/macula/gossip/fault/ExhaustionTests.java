@@ -86,8 +86,9 @@ class ExhaustionTests {
 	}
 
 	/**
-	 * Each process runs eight nodes, each in a different cluster. Many links then open at
-	 * the same time, so an allocation is likely to fail in every step of opening a link.
+	 * Allocations should fail at every step of opening a link. To make that likely, the
+	 * test opens many links at once. Each process therefore runs eight nodes, each in a
+	 * different cluster.
 	 */
 	@Test
 	@Tag("once")
@@ -105,7 +106,7 @@ class ExhaustionTests {
 		}
 		catch (ConditionTimeoutException ex) {
 			assumeThat(starved.log())
-				.as("the test assumes that the full heap caused no NoClassDefFoundError, because the JVM cannot recover from that error")
+				.as("the test is skipped after a NoClassDefFoundError, because the JVM cannot recover")
 				.noneMatch((line) -> line.contains("NoClassDefFoundError"));
 			throw ex;
 		}

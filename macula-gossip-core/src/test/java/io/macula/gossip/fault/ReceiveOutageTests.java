@@ -62,9 +62,9 @@ class ReceiveOutageTests {
 	}
 
 	/**
-	 * Multicast and unicast datagrams queue at two sockets, which the node reads one
-	 * after the other. An announcement can therefore be read after a leave message that
-	 * was sent later.
+	 * An old announcement must not bring back a node that has left. Multicast and unicast
+	 * datagrams queue at separate sockets, which are read in turn. A leave message can
+	 * therefore overtake an earlier announcement.
 	 */
 	@Test
 	void nodeThatHasLeftShouldStayDownWhenItsOldAnnouncementArrivesLate() throws Exception {

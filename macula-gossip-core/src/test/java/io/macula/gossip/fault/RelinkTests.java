@@ -50,8 +50,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * reset. They must do so even if dials to other hosts hang or announcements are lost.
  * <p>
  * The nodes connect through TCP relays, so that the test can reset their connections.
- * Each node has its own EPMD, in which the other node's name is registered with a relay's
- * port.
+ * Each node has its own EPMD. That EPMD maps the other node's name to a relay's port.
  */
 @Tag("alone")
 @Timeout(120)
@@ -235,8 +234,8 @@ class RelinkTests {
 	/**
 	 * Open a port that accepts connections and never responds, and register fake node
 	 * names for that port in EPMD.
-	 * @return a latch that is released after eight connections, which is the most that a
-	 * node dials to one host at a time
+	 * @return a latch that is released after eight connections (a node's limit on
+	 * concurrent dials per host)
 	 */
 	private CountDownLatch tarpit(WireScript script) throws IOException {
 		ServerSocket tarpit = new ServerSocket(0, TARPIT_NAMES, InetAddress.getByName("127.0.0.2"));

@@ -88,7 +88,7 @@ class SlowNetworkTests {
 			assertThat(this.eventsOfA.events).containsExactly("NodeDiscoveredEvent " + B, "NodeUpEvent " + B);
 			assertThat(this.eventsOfB.events).containsExactly("NodeDiscoveredEvent " + A, "NodeUpEvent " + A);
 			assertThat(Duration.ofNanos(System.nanoTime() - began))
-				.as("the transfer keeps the link saturated for more than twice the failure detection time")
+				.as("the transfer lasts more than twice the failure detection time")
 				.isGreaterThan(INTERVAL.multipliedBy(7));
 			a.stop();
 			b.stop();

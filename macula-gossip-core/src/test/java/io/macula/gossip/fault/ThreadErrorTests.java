@@ -37,9 +37,9 @@ class ThreadErrorTests {
 	private static final String DEBUGGED = "patient@127.0.0.1";
 
 	/**
-	 * The name of the second node. The host part is not an IP address, so the debugged
-	 * node has to run a DNS lookup. This name sorts before {@link #DEBUGGED}, so the
-	 * second node abandons its own dial when both nodes dial simultaneously.
+	 * The name of the second node. It uses a host name, so that the debugged node runs a
+	 * DNS lookup. It sorts before {@link #DEBUGGED}, so that the debugged node's dial
+	 * wins if both nodes dial at once.
 	 */
 	private static final String OTHER = "other@localhost";
 
@@ -167,8 +167,8 @@ class ThreadErrorTests {
 			case START_OF_OTHER, OUTGOING_LINK -> Objects.requireNonNull(this.other).command("restart");
 			case OWN_START, INCOMING_LINK -> this.debugged.command("restart");
 			case CALL -> this.debugged.command("call");
-			// Announce a name whose host differs from the datagram's source address, so
-			// that the debugged node has to verify that host
+			// Make the debugged node verify a host. The announced host differs from the
+			// datagram's source address.
 			case ANNOUNCEMENT -> announce("stranger@127.0.0.9");
 			case SILENT_NODE -> announce("silent@localhost");
 		}
@@ -196,12 +196,12 @@ class ThreadErrorTests {
 			List<String> seen = this.debugged.status();
 			List<String> seenByOther = other.status();
 			assertThat(seen)
-				.as("status of the node under test at test step '%s' (the other node's status is %s; the log of the node under test is %s)",
+				.as("debugged node's status at step '%s' (other node's status: %s; debugged node's log: %s)",
 						when, seenByOther, this.debugged.log())
 				.contains("member " + OTHER + " CONNECTED")
 				.noneMatch((line) -> line.startsWith("problem ") && !line.startsWith("problem Thread '"));
 			assertThat(seenByOther)
-				.as("status of the node without injected errors at test step '%s' (its log is %s)", when, other.log())
+				.as("other node's status at step '%s' (its log: %s)", when, other.log())
 				.contains("health UP", "member " + DEBUGGED + " CONNECTED");
 		});
 	}
