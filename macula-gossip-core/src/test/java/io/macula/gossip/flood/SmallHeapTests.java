@@ -87,7 +87,7 @@ class SmallHeapTests {
 		assertThat(victim.status()).contains("health UP");
 		assertThat(victim.log()).noneMatch((line) -> line.contains("OutOfMemoryError"));
 		assertThat(victim.seen(WITNESS))
-			.as("the flooded node reported the other real node as up once and never as down")
+			.as("the real node stays up in the flooded node's view")
 			.hasSize(1);
 		assertThat(witness.seen(VICTIM)).hasSize(1);
 	}

@@ -90,8 +90,8 @@ class TarpitTests {
 	}
 
 	/**
-	 * Wait up to ten seconds for a link. A dial to the tarpit lasts a minute, so this
-	 * wait times out if the real node's dial is queued behind a dial to the tarpit.
+	 * Assert that the two real nodes link without waiting for dials to the tarpit. Such a
+	 * dial lasts a minute, so wait only ten seconds.
 	 */
 	private static void awaitLink(GossipClusterService a, GossipClusterService b) {
 		Awaitility.await()
