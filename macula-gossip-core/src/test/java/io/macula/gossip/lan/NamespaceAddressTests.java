@@ -57,8 +57,9 @@ class NamespaceAddressTests {
 	}
 
 	/**
-	 * The operating system runs duplicate address detection before an IPv6 address can be
-	 * used. Link-local addresses may become usable before a host's other addresses.
+	 * A node must end up named after its host's main IPv6 address. That address is
+	 * unusable until duplicate address detection finishes. A link-local address may
+	 * become usable first.
 	 */
 	@Test
 	void nodeShouldUseItsIpv6AddressOnceDuplicateAddressDetectionFinishes() {
@@ -202,9 +203,9 @@ class NamespaceAddressTests {
 	}
 
 	/**
-	 * On Linux, a socket receives an IPv6 group's datagrams from every interface on which
-	 * any socket has joined that group. A node must therefore ignore datagrams from
-	 * interfaces that it is not configured to use.
+	 * A node must ignore datagrams from interfaces that it does not use. On Linux, such
+	 * datagrams can still reach its socket. This happens when another socket joins the
+	 * same IPv6 group on that interface.
 	 */
 	@Test
 	void nodeOnTwoIpv6LansShouldDiscoverNodesOnlyOnItsConfiguredInterfaces() {

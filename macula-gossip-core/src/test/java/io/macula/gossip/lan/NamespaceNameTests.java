@@ -49,8 +49,8 @@ class NamespaceNameTests extends NamespaceFixture {
 			assertThat(duplicate.status("links"))
 				.anyMatch((line) -> line.matches("member .* DISCOVERED .*not_allowed.*another live node.*"));
 			duplicate.stop();
-			// The second node's leave message must not mark the first node as down,
-			// because it comes from a different address
+			// The first node must stay up. The duplicate's leave message does not count,
+			// because it comes from a different address.
 			ClusterView.assertNothingSeenFor(Duration.ofSeconds(2), this.links, this.heartbeat);
 		}
 		assertThat(List.of(owner, witness)).allMatch(JvmPeer::isAlive);

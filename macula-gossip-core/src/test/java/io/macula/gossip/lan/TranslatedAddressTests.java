@@ -32,8 +32,8 @@ class TranslatedAddressTests {
 	void nodesInContainersShouldLinkThroughRemappedPorts() {
 		this.lan.run("container", 1, 4, "udp:31000:45892", "tcp:31001:9100");
 		this.lan.run("container", 2, 5, "udp:32000:45892", "tcp:32001:9100");
-		// Both nodes use the same peer list, so each node also sends announcements to
-		// itself, which must not count as a name conflict
+		// A node's own announcements must not count as a name conflict. Each node sends
+		// them to itself, because both nodes use the same peer list.
 		String peers = "peers=10.77.0.1:31000,10.77.0.2:32000";
 		JvmPeer a = container(4, 1, 31000, peers);
 		JvmPeer b = container(5, 2, 32000, peers);
