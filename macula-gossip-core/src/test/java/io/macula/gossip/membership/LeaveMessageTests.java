@@ -123,7 +123,7 @@ class LeaveMessageTests {
 		receiveAnnouncement(c, 2);
 		receiveLeave(c, WALL_CLOCK, WALL_CLOCK, 2);
 		assertThat(receiveAnnouncement(A, 3))
-			.as("the node that left first can rejoin immediately, because its leave message is no longer remembered")
+			.as("the oldest leave message is forgotten, so its sender can rejoin immediately")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(receiveAnnouncement(b, 3)).isEqualTo(AnnouncementOutcome.LEFT);
 	}
@@ -184,7 +184,7 @@ class LeaveMessageTests {
 			.as("a duplicate leave message is ignored, not reported as stale")
 			.isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(receiveLeave(A, WALL_CLOCK, WALL_CLOCK + 1600, 1600))
-			.as("a leave message is stale if its timestamp is earlier than the arrival of the last accepted leave message")
+			.as("a leave message is stale if it is dated before the last accepted one arrived")
 			.isEqualTo(AnnouncementOutcome.STALE);
 		assertThat(this.effects).isEmpty();
 		receiveLeave(A, WALL_CLOCK + 1700, WALL_CLOCK + 1700, 1700);
@@ -221,7 +221,7 @@ class LeaveMessageTests {
 		assertThat(receiveAnnouncement(A, 800)).isEqualTo(AnnouncementOutcome.LEFT);
 		assertThat(this.effects).endsWith("down a@host LEFT");
 		assertThat(receiveAnnouncement(A, 850))
-			.as("an announcement that arrives half an interval after the leave message means that the node has restarted")
+			.as("the node can rejoin half an interval after its leave message")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(this.effects).endsWith("down a@host LEFT", "discovered a@host", "up a@host");
 	}

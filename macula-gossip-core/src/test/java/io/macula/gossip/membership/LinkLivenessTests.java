@@ -116,8 +116,8 @@ class LinkLivenessTests {
 
 	/**
 	 * The probe must not be sent much earlier than the suspect-after timeout. TCP
-	 * retransmits with exponential back-off, so an early probe that is lost could be
-	 * retransmitted too late to keep the node up.
+	 * retransmits a lost probe with exponential back-off. For an early probe, the next
+	 * retransmission could come too late to keep the node up.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "10000, 8650", "3150, 1800", "2000, 1800", "1000, 1000" })

@@ -68,12 +68,12 @@ class LocalHealthBoundaryTests {
 		assertThat(health.detectFrom()).isEqualTo(resumedAt);
 		long next = resumedAt + LATE + 1;
 		health.ticked(next, resumedAt);
-		assertThat(health.detectFrom()).as("after failure detection has resumed, a late timer postpones it again")
+		assertThat(health.detectFrom()).as("after failure detection has resumed, a late tick postpones it again")
 			.isEqualTo(next + INTERVAL / 2);
 		health.ticked(next + 1, next);
 		health.ticked(next + LATE + 2, next + 1);
 		assertThat(health.detectFrom())
-			.as("a late timer run postpones failure detection if the previous timer run was on time")
+			.as("a late tick after a punctual tick postpones failure detection")
 			.isEqualTo(next + LATE + 2 + INTERVAL / 2);
 	}
 

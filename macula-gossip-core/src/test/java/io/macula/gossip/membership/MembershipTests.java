@@ -156,7 +156,7 @@ class MembershipTests {
 		}
 		assertThat(open.announcementReceived(NodeName.of("c@host"), new InetSocketAddress(OTHER_ADDRESS, PORT), 0,
 				nanos(6000)))
-			.as("a new node replaces a down node from the same address when that address has reached its node quota")
+			.as("when an address's quota is full, a new node replaces one of its down nodes")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(open.view().size()).isEqualTo(65);
 	}

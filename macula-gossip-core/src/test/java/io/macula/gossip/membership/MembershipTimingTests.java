@@ -54,9 +54,9 @@ class MembershipTimingTests {
 	}
 
 	/**
-	 * Failure detection pauses between two runs for at least 1 ms per 100 nodes, so 1,000
-	 * nodes give 10 ms. This minimum pause is capped at 1 % of the announcement interval,
-	 * so 3,000 nodes give only 15 ms.
+	 * Failure detection must pause between two runs. The minimum pause is 1 ms per 100
+	 * nodes, capped at 1 % of the announcement interval. So 1,000 nodes give 10 ms, but
+	 * 3,000 nodes give only 15 ms.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "1000, 10", "3000, 15" })
@@ -246,7 +246,7 @@ class MembershipTimingTests {
 		assertThat(source()).isEqualTo(other);
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 3);
 		assertThat(source())
-			.as("UDP source address of a linked node that has not yet announced itself from the link's IP address")
+			.as("when a node links from a different IP address, its UDP source address is cleared")
 			.isNull();
 		receiveAnnouncement(4);
 		assertThat(source()).as("an announcement from the IP address of the link sets the node's UDP source address")
