@@ -13,9 +13,9 @@ import net.jqwik.api.lifecycle.TryExecutor;
 import net.jqwik.api.lifecycle.TryLifecycleContext;
 
 /**
- * Limits the duration of each jqwik try (one execution of a property test), because JUnit
- * Jupiter's timeouts do not apply to jqwik. A try that times out fails the test. The
- * thread of that try cannot be stopped, so all later tries fail immediately.
+ * Limits the duration of each jqwik try (one execution of a property test). JUnit
+ * Jupiter's timeouts do not apply to jqwik. A try that times out fails the test. Its
+ * thread cannot be stopped, so all later tries fail immediately.
  */
 public final class TryTimeout implements AroundTryHook {
 
