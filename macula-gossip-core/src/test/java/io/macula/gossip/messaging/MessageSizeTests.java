@@ -45,7 +45,8 @@ class MessageSizeTests {
 			assertRefused(limit, () -> messenger.send(B, "length", larger));
 			assertRefused(limit, () -> messenger.send(B, "length", larger, Duration.ofSeconds(10)));
 			assertRefused(limit, () -> messenger.call(B, "length", larger, Integer.class));
-			// Without the optimizing compiler, a busy machine encrypts only a few MB a second
+			// Allow a minute for the call, because encrypting a large message is slow on
+			// a busy machine
 			assertThat(
 					messenger.call(B, "length", new byte[limit - HEADER_BYTES], Integer.class, Duration.ofMinutes(1))
 						.join())

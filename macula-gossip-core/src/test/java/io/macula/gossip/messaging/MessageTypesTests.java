@@ -137,9 +137,8 @@ class MessageTypesTests {
 			assertFails(c.call(A, "mirror", TupleTerm.of(mark, BinaryTerm.ofUtf8("4"), AtomTerm.of("x")), CALL_TIMEOUT),
 					Reason.REQUEST_UNREADABLE, Side.THERE, "cannot read the request");
 			c.send(A, "mirror", TupleTerm.of(mark, BinaryTerm.ofUtf8("lll"), Term.of(List.of())));
-			// Check that the link still works. The request is the Erlang atom 'ok',
-			// without Java type information. The handler therefore receives and returns a
-			// string.
+			// The link must still work. The reply is a string, because the handler reads
+			// an Erlang atom as a string.
 			assertThat(c.call(A, "mirror", AtomTerm.of("ok"), CALL_TIMEOUT).get(10, TimeUnit.SECONDS))
 				.hasToString("{'$java',<<\"s\">>,<<\"ok\">>}");
 			assertThat(c.links()).hasSize(1);
