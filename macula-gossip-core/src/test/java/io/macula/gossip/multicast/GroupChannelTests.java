@@ -137,7 +137,7 @@ class GroupChannelTests {
 			});
 			channel.activate();
 			assertThat(receive(channel).text())
-				.as("a datagram that arrived before activate() was called is delivered after the call")
+				.as("a datagram that arrived early is delivered after activate()")
 				.isEqualTo("hello");
 			assertThat(channel.interfaces()).hasSize(1);
 		}

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link InterfaceRules} and {@link VirtualAdapters}. Covers how virtual
- * adapters and the routes to peers affect which interface is chosen.
+ * Tests for {@link InterfaceRules} and {@link VirtualAdapters}. The choice of interface
+ * depends on which adapters are virtual. It also depends on the routes to peers.
  */
 class InterfaceChoiceTests {
 

@@ -126,9 +126,8 @@ class InterfaceRulesTests {
 	}
 
 	/**
-	 * An interface has only a link-local address if it has just connected, or if its
-	 * network assigns no addresses. The node therefore keeps using the working interface
-	 * that it switched to earlier.
+	 * The node must keep using its working fallback interface. An interface with only a
+	 * link-local address may still be waiting for its real address.
 	 */
 	@Test
 	void shouldNotSwitchBackToAnInterfaceThatHasOnlyALinkLocalAddress() {
