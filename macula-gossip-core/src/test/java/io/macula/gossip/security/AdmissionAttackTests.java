@@ -171,9 +171,9 @@ class AdmissionAttackTests {
 	}
 
 	/**
-	 * After a link breaks, a BEAM node is redialled without a UDP challenge, but a JVM
-	 * node must answer a challenge first. Otherwise, an attacker could take over the JVM
-	 * node's name and receive a handshake that is authenticated with the cookie.
+	 * A disconnected JVM node must answer a UDP challenge before it is redialled.
+	 * Otherwise, an attacker could take over its name. The attacker would then receive a
+	 * handshake that uses the cookie. Only BEAM nodes are redialled without a challenge.
 	 */
 	@Test
 	void disconnectedJvmNodeShouldNotBeRedialledUntilItAnswersAChallenge() throws Exception {
@@ -260,8 +260,8 @@ class AdmissionAttackTests {
 			recorded = record(groupListener, "MACULA_GOSSIP:" + name);
 		}
 		NodeName node = NodeName.of(name + "@127.0.0.1");
-		// Wait until the member has linked to the victim. The victim learns from the
-		// handshake that the member can answer UDP challenges.
+		// Let the member link to the victim first. The victim then knows that the member
+		// supports UDP challenges.
 		await().until(() -> victim.getConnected().contains(node));
 		member.stop();
 		await().until(() -> !victim.getConnected().contains(node));

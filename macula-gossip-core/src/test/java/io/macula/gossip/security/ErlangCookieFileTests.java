@@ -24,10 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for how a node in an open cluster uses the cookie in the user's
- * {@code .erlang.cookie} file. The node accepts that cookie on incoming connections, but
- * never uses the cookie on outgoing connections. Otherwise, an attacker could relay the
- * node's handshake to the user's BEAM nodes.
+ * Tests for the user's {@code .erlang.cookie} file in an open cluster. A node accepts the
+ * file's cookie on incoming connections. It must never use that cookie on outgoing
+ * connections. Otherwise, an attacker could relay the node's handshake to the user's BEAM
+ * nodes.
  */
 @Timeout(60)
 class ErlangCookieFileTests {
@@ -77,7 +77,7 @@ class ErlangCookieFileTests {
 			assertDialsUseOnlyTheOpenClusterCookie(server);
 		}
 		assertThat(this.victim.seen(EVIL))
-			.as("events for the remote node that linked with the cookie from .erlang.cookie")
+			.as("a remote node can link with the cookie from .erlang.cookie")
 			.contains("up " + EVIL);
 	}
 

@@ -116,14 +116,14 @@ class NamespaceTrustTests {
 
 		assertThat(names(2, "10.77.0.1", 4369)).contains("name victim at port ");
 		assertThat(names(2, "10.78.0.1", 4369))
-			.as("EPMD's response to a remote host on an interface that is not configured")
+			.as("EPMD ignores a remote host on an interface that the node does not use")
 			.isEmpty();
 		assertThat(beginHandshake("10.77.0", port("victim", 4369))).isEqualTo("sok");
 		assertThat(beginHandshake("10.78.0", port("victim", 4369)))
-			.as("the node's handshake response on an interface that is not configured")
+			.as("the node answers no remote handshake on an interface that it does not use")
 			.isEmpty();
 		assertThat(names(1, "10.78.0.1", 4369))
-			.as("EPMD's response to a local client on an interface that is not configured")
+			.as("EPMD answers a local client on every interface")
 			.contains("name victim at port ");
 		Awaitility.await("the refused connection is logged")
 			.until(() -> victim.log(),
@@ -145,8 +145,8 @@ class NamespaceTrustTests {
 	}
 
 	/**
-	 * Wait until the victim reports a node as up, and until the victim's status has shown
-	 * an error for each of the given prefixes.
+	 * Wait until the victim reports a node as up. Also wait until its status has shown
+	 * one error for each prefix.
 	 */
 	private static void awaitErrors(String cluster, String... prefixes) {
 		Set<String> seen = new TreeSet<>();
