@@ -36,9 +36,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SettingsFuzzTests {
 
 	/**
-	 * Limits the memory that parsing a setting may allocate. The limit is high because
-	 * the fuzzer's instrumentation of regular expressions allocates 109 KB for 15 bytes
-	 * of input. A high limit is safe, because settings are short and trusted.
+	 * Limits the memory that parsing a setting may allocate. The limit is high, because
+	 * the fuzzer makes regular expressions allocate much more memory. A high limit is
+	 * safe, because settings are short and trusted.
 	 */
 	private static final ParserCost COST = new ParserCost(SettingsFuzzTests.class, 8192);
 
