@@ -52,9 +52,9 @@ class ConnectTimesTests {
 	}
 
 	/**
-	 * Any host can announce the names of unreachable nodes. If failed attempts were kept,
-	 * they would fill the table of pending attempts, and no new attempt could be
-	 * measured.
+	 * Failed attempts must be removed from the table of pending attempts. Otherwise, any
+	 * host could fill the table by announcing unreachable nodes. No new attempt could
+	 * then be measured.
 	 */
 	@ParameterizedTest
 	@EnumSource

@@ -86,9 +86,9 @@ class DiagnosisTests {
 	}
 
 	/**
-	 * A node name must be unique only on its own host, and a remote host can forge an
-	 * announcement with the local node's name. The name therefore counts as taken only if
-	 * the conflicting announcement comes from the local host.
+	 * The name counts as taken only if the conflicting announcement comes from this host.
+	 * An announcement from another host could be forged. Also, a node name needs to be
+	 * unique only on its own host.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "127.0.0.1, true", "10.0.0.9, false" })
