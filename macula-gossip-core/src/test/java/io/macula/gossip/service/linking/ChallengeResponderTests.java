@@ -100,9 +100,8 @@ class ChallengeResponderTests {
 	}
 
 	/**
-	 * A node in an open cluster has no key, but it can still receive signed challenges. A
-	 * remote node that has a cookie but no secret accepts unsigned announcements, and
-	 * sends a signed challenge in reply.
+	 * A node in an open cluster must ignore signed challenges, because it has no key.
+	 * Such challenges come from remote nodes that have a cookie but no secret.
 	 */
 	@Test
 	void whenClusterIsOpenShouldIgnoreChallengesSignedWithAKey() {

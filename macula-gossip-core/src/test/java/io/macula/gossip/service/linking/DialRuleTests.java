@@ -107,9 +107,9 @@ class DialRuleTests {
 	}
 
 	/**
-	 * An attacker can relay a challenge to the real node and forward the response before
-	 * the real node's own response arrives. The forwarded response must not complete the
-	 * challenge.
+	 * A response from the wrong host must not complete the challenge. An attacker could
+	 * relay the challenge to the real node and forward its response. The forwarded
+	 * response might arrive first.
 	 */
 	@Test
 	void whenResponseComesFromTheWrongHostShouldKeepWaitingForTheRightHost() throws Exception {
@@ -133,9 +133,9 @@ class DialRuleTests {
 	}
 
 	/**
-	 * A node name with non-ASCII characters makes the challenge large. An attacker could
-	 * announce such a name with a victim's address as the source. The victim would then
-	 * receive the large challenges.
+	 * A node with a non-ASCII name must not be challenged, because the challenge would be
+	 * large. An attacker could forge an announcement's source address to send large
+	 * challenges to a victim.
 	 */
 	@Test
 	void nodeWithANonAsciiNameShouldNotBeChallenged() {
@@ -179,9 +179,8 @@ class DialRuleTests {
 	}
 
 	/**
-	 * An attacker can announce the name of a node that was linked before. A redial
-	 * therefore gets priority only if the announcement comes from the address of that
-	 * node's previous link.
+	 * A redial gets priority only if the node announces itself from its last linked
+	 * address. An announcement from another address could be an attacker's.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "10.0.0.2, true", "10.0.0.3, false" })

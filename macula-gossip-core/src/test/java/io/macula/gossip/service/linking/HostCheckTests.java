@@ -21,10 +21,9 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests for {@link HostCheck}, which compares the host in a node name with the source
- * address of the node's announcement. The mock DNS resolver blocks until the test ends
- * for host names that start with {@code slow-}. It answers immediately for all other
- * names.
+ * Tests for {@link HostCheck}. It compares the host in a node name with the
+ * announcement's source address. The mock DNS resolver answers most lookups immediately.
+ * If a host name starts with {@code slow-}, its lookup blocks until the test ends.
  */
 @Timeout(30)
 class HostCheckTests {

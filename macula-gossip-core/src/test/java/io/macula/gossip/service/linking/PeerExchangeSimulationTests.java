@@ -50,7 +50,7 @@ class PeerExchangeSimulationTests {
 				boolean shared = pair.get(0).neighbours().stream().anyMatch(pair.get(1)::isLinkedWith);
 				cluster.run(SETTLE_INTERVALS);
 				assertThat(!shared || pair.get(0).isLinkedWith(pair.get(1)))
-					.as("the two nodes %s link again after the outage if both are linked to the same third node", pair)
+					.as("nodes %s link again after the outage if they share a neighbour", pair)
 					.isTrue();
 			}
 		});
@@ -71,9 +71,9 @@ class PeerExchangeSimulationTests {
 	}
 
 	/**
-	 * Inject random faults that never partition the cluster: cut network paths, and start
-	 * and stop nodes. Then run the simulation long enough for the nodes to forget the
-	 * members that have stopped.
+	 * Cut network paths, and start and stop nodes, all at random. These faults never
+	 * partition the cluster. Then run the simulation until the stopped members are
+	 * forgotten.
 	 */
 	private static void injectFaults(SimulatedExchange cluster, Random random) {
 		if (random.nextBoolean()) {
@@ -112,8 +112,8 @@ class PeerExchangeSimulationTests {
 	}
 
 	/**
-	 * Count {@code start} and the nodes that it can reach over links that {@code usable}
-	 * accepts.
+	 * Count the nodes that are reachable from {@code start}, including {@code start}
+	 * itself. Follow only the links that {@code usable} accepts.
 	 */
 	private static int reachable(Node start, BiPredicate<Node, Node> usable) {
 		Set<Node> found = new HashSet<>(Set.of(start));

@@ -37,8 +37,8 @@ import io.macula.gossip.transport.Transport;
 final class SimulatedExchange {
 
 	/**
-	 * Number of intervals after which a node forgets a member that is in no other node's
-	 * peer list.
+	 * Number of intervals until a node forgets an unlisted member. A member is unlisted
+	 * if no other node's peer list contains it.
 	 */
 	static final int FORGET_AFTER = 10;
 
