@@ -35,9 +35,9 @@ class LoopTicksTests {
 	}, this.rejections::add);
 
 	/**
-	 * A closing application context shuts down its schedulers before it stops its
-	 * services. The scheduler therefore rejects a few ticks of the gossip loop during a
-	 * normal shutdown. Those rejections must not be reported as errors.
+	 * A few rejected ticks must not be reported as errors, because they are normal during
+	 * shutdown. A closing application context shuts down its schedulers before it stops
+	 * its services.
 	 */
 	@Test
 	void whenSchedulerRejectsTasksBrieflyShouldReportNoError() {
