@@ -69,7 +69,7 @@ class SimulatedClusterPropertyTests {
 		cluster.run(DETECTION_TIME);
 		assertThat(cluster.hasConverged()).as("the cluster stays converged after these faults:\n%s", chaos).isTrue();
 		assertThat(cluster.alternationErrors())
-			.as("number of up, down or metadata events published out of order after these faults:\n%s", chaos)
+			.as("no event is published out of order after these faults:\n%s", chaos)
 			.isZero();
 		assertThat(cluster.areLinksConsistent())
 			.as("every link is registered on both of its nodes after these faults:\n%s", chaos)
@@ -77,9 +77,9 @@ class SimulatedClusterPropertyTests {
 	}
 
 	/**
-	 * An observing node may detect a crash only after the crashed node has restarted. The
-	 * observer then reports a running node as down. This test accepts such a report if
-	 * the observer has not yet seen the restarted node as up.
+	 * A running node must not be reported as down, with one exception. A crash may be
+	 * detected only after the node has restarted. That late report is allowed until the
+	 * observer sees the restarted node as up.
 	 */
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)
 	void whenFewPacketsAreLostShouldMarkNoLiveNodeDown(@ForAll long seed) {
@@ -239,9 +239,10 @@ class SimulatedClusterPropertyTests {
 	}
 
 	/**
-	 * Create a cluster whose first {@link #FAULTY_NODES} nodes are meant to suffer
-	 * faults. The remaining nodes are healthy. The test fails if a healthy node reports a
-	 * down event for a node whose index matches {@code mustStay}.
+	 * Create a cluster for a test that injects faults into the first
+	 * {@link #FAULTY_NODES} nodes. The other nodes are healthy. {@code mustStay} selects,
+	 * by index, the nodes that must stay up. The test fails if a healthy node reports one
+	 * of those as down.
 	 */
 	private static ClusterSimulation partlyHealthyCluster(long seed, ConnectionMode mode, IntPredicate mustStay) {
 		ClusterSimulation cluster = new ClusterSimulation(20, mode, 20, seed,

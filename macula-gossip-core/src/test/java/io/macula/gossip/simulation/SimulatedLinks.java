@@ -23,8 +23,8 @@ final class SimulatedLinks {
 	private static final int CONNECT_TIMEOUT = 5_000;
 
 	/**
-	 * Maximum time, in milliseconds, for which a node's outgoing handshake waits for an
-	 * incoming handshake from the same remote node.
+	 * Maximum wait, in milliseconds, when two nodes dial each other at once. A node's
+	 * outgoing handshake waits up to this long for the incoming one.
 	 */
 	private static final int HANDSHAKE_WAIT = 1_000;
 
@@ -191,10 +191,9 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * Send the challenge response that lets the accepting node establish the link. The
-	 * accepting node may have started its own handshake in the opposite direction. In
-	 * that case the dialling node waits for that handshake first, but only if the
-	 * dialling node has the higher index.
+	 * Send the challenge response, so that the accepting node can establish the link. If
+	 * both nodes are dialling, the node with the higher index delays its response. It
+	 * waits for the other node's handshake to end.
 	 */
 	private void sendResponse(SimulatedNode here, SimulatedDial dial, int until) {
 		SimulatedDial other = dial.from.accepting.get(here.index);
@@ -318,8 +317,8 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * An incoming connection attempt from a remote node to which the accepting node
-	 * already has a link. The attempt waits while the existing link is probed.
+	 * An incoming connection attempt from a node that is already linked. The attempt
+	 * waits while the existing link is probed.
 	 */
 	private static final class PendingReplacement {
 
