@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import io.macula.gossip.fixture.HostCluster;
 
 /**
- * Records CPU load on Linux. Tests use the load to tell whether an event was late because
- * the CPU was busy or because a node waited for a timeout.
+ * Records CPU load on Linux. The load helps tests to explain a late event. Either the CPU
+ * was busy, or a node waited for a timeout.
  */
 final class CpuLoad implements AutoCloseable {
 

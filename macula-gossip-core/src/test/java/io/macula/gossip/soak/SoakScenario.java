@@ -29,8 +29,8 @@ final class SoakScenario implements AutoCloseable {
 	private static final Duration SLACK = Duration.ofMillis(1500);
 
 	/**
-	 * Additional margin under packet loss. TCP retransmits after 0.2 s, 0.4 s and so on.
-	 * One message in ten thousand is lost four times in a row and arrives after 3 s.
+	 * Additional margin under packet loss, to allow for TCP retransmissions. About one
+	 * message in ten thousand is lost four times in a row. That message arrives 3 s late.
 	 */
 	private static final Duration LOSS_SLACK = Duration.ofSeconds(4);
 
@@ -39,8 +39,8 @@ final class SoakScenario implements AutoCloseable {
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
 	/**
-	 * Timeout for the initial start. Starting every JVM and making a TLS handshake for
-	 * each pair of nodes keeps two cores busy for about half a minute.
+	 * Timeout for the initial start. Every JVM must start, and each pair of nodes must
+	 * complete a TLS handshake. On two cores, this takes about half a minute.
 	 */
 	private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
@@ -184,10 +184,9 @@ final class SoakScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until every node has the expected membership after a change such as a crash,
-	 * and assert that all up and down events came in time. Under packet loss, late events
-	 * are counted but do not fail the assertion. The time limit is extended by the time
-	 * for which the CPU was busy, because that time varies with the machine.
+	 * Wait until every node has the expected membership after a change, such as a crash.
+	 * Then assert that all up and down events came in time. Under packet loss, late
+	 * events are only counted. Time during which the CPU was busy is added to the limit.
 	 * @param change a description of the change
 	 * @param since the time of the change, in milliseconds on the machine's monotonic
 	 * clock
@@ -219,8 +218,8 @@ final class SoakScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Return the extra time allowed for a node whose process was stalled. The extra time
-	 * is the length of the stalls plus a grace period, during which the resumed node
+	 * Return the extra time allowed for a node whose process was stalled. It is the
+	 * length of the stalls plus a grace period. During the grace period, a resumed node
 	 * marks no remote node down.
 	 */
 	private long stallAllowance(String node, long since) {
@@ -230,9 +229,8 @@ final class SoakScenario implements AutoCloseable {
 
 	/**
 	 * Return the unexpected down events since the last call, and clear all recorded
-	 * events. A down event is unexpected if {@code mayGoDown} rejects it, or if it
-	 * repeats an earlier down event from the same reporting node about the same remote
-	 * node.
+	 * events. A down event is unexpected if {@code mayGoDown} rejects it. It is also
+	 * unexpected if the same node has already reported it.
 	 * @param mayGoDown a predicate that returns whether a down event is allowed; its
 	 * arguments are the host numbers of the reporting node and of the node that went down
 	 * @return the unexpected down events

@@ -50,8 +50,9 @@ class SoakTests {
 	private static final Duration UNRESPONSIVE = Duration.ofMillis(4950);
 
 	/**
-	 * Time to reconnect after a network fault: a 5 s connect timeout, one interval of
-	 * back-off, and one interval until an announcement triggers the next attempt.
+	 * Time to reconnect after a network fault. A connection attempt times out after 5 s.
+	 * The back-off then takes one interval. The next announcement triggers a new attempt
+	 * within one more interval.
 	 */
 	private static final Duration HEALED = Duration.ofMillis(5000 + 2 * 1500);
 
@@ -132,7 +133,7 @@ class SoakTests {
 			System.out.printf("%.1f MB of heap in the first half, %.1f in the second, as medians of %d samples%n",
 					earlier / 1048576.0, later / 1048576.0, heaps.size());
 			assertThat(later - earlier)
-				.as("growth of the median heap from the first half of the soak test to the second half, in bytes")
+				.as("the median heap size (in bytes) stays stable between the two halves of the test")
 				.isLessThan(MAX_HEAP_DRIFT);
 		}
 		assertThat(this.scenario.falseDowns()).isZero();
@@ -249,10 +250,10 @@ class SoakTests {
 	}
 
 	/**
-	 * Drop all packets from one host to another host, in that direction only. Random
-	 * packet loss is turned off, because it could drop the packet with which a node
-	 * closes its link. The node at the other end would still receive announcements, so it
-	 * would notice the closed link only after the keep-alive timeout ({@code tick-time}).
+	 * Drop all packets from one host to another, in that direction only. Turn off random
+	 * packet loss, so that the packet that closes a link is not lost. Without that
+	 * packet, the remote node would notice the closed link too late. It still receives
+	 * announcements, so it would wait for the keep-alive timeout ({@code tick-time}).
 	 */
 	private void oneWayLoss() {
 		this.scenario.setPacketLoss(false);
