@@ -18,9 +18,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests an application on Spring Boot 3.5 that uses both the starter and the Eureka
- * client, as when a migration from Eureka begins. Spring Cloud for Spring Boot 3.5 passes
- * an {@link InstanceRegisteredEvent} to every listener of that class, even if the
- * listener declares a different type argument.
+ * client. A listener for Eureka's {@link InstanceRegisteredEvent} must not receive the
+ * starter's registration event. That could happen because Spring Cloud for Boot 3.5
+ * ignores the event's type argument.
  */
 class EurekaOnSpringBoot3Tests {
 

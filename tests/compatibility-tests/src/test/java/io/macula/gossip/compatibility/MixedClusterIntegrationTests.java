@@ -148,8 +148,8 @@ class MixedClusterIntegrationTests {
 		String[] features = { "--spring.application.name=sample", "--macula.gossip.leader.enabled=true",
 				"--macula.gossip.cache.names=prices" };
 		try (Node baseline = Node.of(Build.OLDER, cluster)) {
-			// Start the node of the old release first, so that it would win the election
-			// if the other nodes wrongly treated it as a candidate
+			// The node of the old release must not become the leader. Start it first, so
+			// that it would win if it were wrongly treated as a candidate.
 			baseline.awaitStart();
 			try (Node first = Node.onSpringBoot3(cluster, features);
 					Node second = Node.onSpringBoot3(cluster, features)) {

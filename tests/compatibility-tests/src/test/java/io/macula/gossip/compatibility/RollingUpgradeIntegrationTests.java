@@ -44,8 +44,8 @@ class RollingUpgradeIntegrationTests {
 		}
 		replaceLeader(Build.CURRENT);
 		replaceLeader(Build.CURRENT);
-		// Add one more instance of the previous release, so that an old follower is still
-		// running when the first upgraded instance becomes the leader
+		// The first upgraded leader must have a follower that runs the previous release.
+		// Start one more old instance to be that follower.
 		replaceLeader(Build.BASELINE);
 		replaceLeader(Build.CURRENT);
 		replaceLeader(Build.CURRENT);
