@@ -107,9 +107,9 @@ public final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Register the in-memory network as a bean in the given application, so that
-	 * {@link #settle()} waits for the application's event listeners and cache evictions.
-	 * An application with this bean does not take part in leader election.
+	 * Make {@link #settle()} wait for the application's event listeners and cache
+	 * evictions. This method registers the in-memory network as a bean. As a side effect,
+	 * the application takes no part in leader election.
 	 */
 	public void control(GenericApplicationContext context) {
 		context.registerBean("network", GossipTestNetwork.class, () -> (GossipTestNetwork) this.network);

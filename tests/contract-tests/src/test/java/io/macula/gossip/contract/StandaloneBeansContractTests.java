@@ -26,9 +26,9 @@ import org.springframework.context.annotation.Import;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that standalone mode provides each feature's bean even if no property enables
- * that feature. This matters in an application's tests, where a test configuration file
- * may replace the main file that enables the features.
+ * Tests that standalone mode provides each feature's bean, even if the feature is not
+ * enabled. An application's tests rely on this, because their configuration file may omit
+ * the enabling properties.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class StandaloneBeansContractTests {

@@ -27,8 +27,8 @@ import org.springframework.context.event.EventListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that events and evictions sent during bean creation reach the running instances,
- * however long the node takes to start.
+ * Tests events and evictions that are sent during bean creation. They must reach the
+ * running instances, even if the sending node starts slowly.
  */
 class StartUpContractTests {
 

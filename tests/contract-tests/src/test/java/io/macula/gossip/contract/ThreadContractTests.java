@@ -39,8 +39,8 @@ import org.springframework.security.core.context.SecurityContextImpl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the starter's threads inherit neither the security context nor the context
- * class loader of the thread that starts them.
+ * Tests that the starter's threads inherit no context from the thread that starts them.
+ * This covers the security context and the context class loader.
  */
 class ThreadContractTests {
 
@@ -81,8 +81,8 @@ class ThreadContractTests {
 			ApplicationContext second = cluster.start(Observers.class, properties);
 			become("ann", loader("plug-in"));
 			observeCallback("RPC", () -> {
-				// Restart the node, because an RPC waits for an unconnected target node
-				// only while the calling node is starting
+				// The RPC must still be pending when the callback is added, so restart
+				// the node. Only a starting node waits for an unconnected target.
 				Cluster.service(first).stop();
 				Cluster.service(first).start();
 				return first.getBean(ErlangRpc.class)

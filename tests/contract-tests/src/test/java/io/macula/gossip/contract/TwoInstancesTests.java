@@ -25,9 +25,9 @@ import org.springframework.context.event.EventListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Smoke tests for discovery, events, cache eviction and leader election between two
- * instances on the loopback interface. The other test classes in this module run only
- * with the Maven option {@code -Pfull}.
+ * Smoke tests for two instances on the loopback interface. They cover discovery, events,
+ * cache eviction and leader election. These tests run in the default build; the rest of
+ * this module needs {@code -Pfull}.
  */
 class TwoInstancesTests {
 
