@@ -39,10 +39,10 @@ import org.springframework.util.Assert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests cache loads that begin after a transaction has evicted an entry, but before that
- * transaction ends. As in plain Spring, such a load must not block the transaction. The
- * starter must still drop the loaded value, which may be stale. Dropping the value must
- * not cause a burst of reloads.
+ * Tests cache loads that overlap a transaction. The transaction evicts an entry, and a
+ * load begins before the transaction ends. As in plain Spring, the load must not block
+ * the transaction. The starter must still drop the loaded value, which may be stale.
+ * Dropping the value must not cause a burst of reloads.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -24,8 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
- * Tests that the log and the endpoint report caches changed by JCache annotations,
- * because those annotations send no evictions.
+ * Tests caches that are changed through JCache annotations. The log and the endpoint must
+ * report these caches, because the annotations send no evictions.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class JCacheAnnotationTests {
