@@ -30,9 +30,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for a node whose EPMD port is taken by another program. A node with no other
- * members is healthy, unless a setting such as {@code erlang-nodes} requires EPMD. The
- * log and the Actuator endpoint explain the cause and the fix.
+ * Tests for a node whose EPMD port is taken by another program. The node must stay
+ * healthy, even when it is alone, unless it needs EPMD. A setting such as
+ * {@code erlang-nodes} makes it need EPMD. The log and the Actuator endpoint must explain
+ * the cause and the fix.
  */
 @Tag("slow")
 @Tag("gate")

@@ -27,8 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests common set-up mistakes with two nodes on two hosts. If the nodes cannot link, the
- * first node must log how to fix the mistake within a minute, and that fix must work. A
- * correct set-up must log no such advice.
+ * first node must log advice within a minute. Following that advice must fix the mistake.
+ * A correct set-up must log no such advice.
  */
 @Tag("slow")
 @Tag("once")
@@ -233,7 +233,7 @@ class FirstClusterContractTests {
 
 	/**
 	 * Start both nodes while TCP is blocked, so that they announce themselves before they
-	 * can link. This happens behind a proxy that is still starting.
+	 * can link. This simulates nodes behind a proxy that is still starting.
 	 */
 	private static void startSlowly(Hosts hosts) throws Exception {
 		hosts.network("no-tcp").startBoth();

@@ -51,8 +51,8 @@ final class Hosts implements AutoCloseable {
 	}
 
 	/**
-	 * Add a firewall to both hosts that accepts only UDP announcements and the given TCP
-	 * ports.
+	 * Add a firewall to both hosts. Each firewall accepts only UDP announcements and the
+	 * given TCP ports.
 	 */
 	Hosts firewalls(String tcpPorts) {
 		return network("firewall", 1, 45892, tcpPorts).network("firewall", 2, 45892, tcpPorts);
@@ -86,8 +86,8 @@ final class Hosts implements AutoCloseable {
 	}
 
 	/**
-	 * Run EPMD in a container, and publish the EPMD port on the first host. A Docker
-	 * Compose file for RabbitMQ may do the same.
+	 * Run EPMD in a container, and publish the EPMD port on the first host. This
+	 * simulates a RabbitMQ container that occupies the host's EPMD port.
 	 */
 	Hosts publishEpmdOfContainer() {
 		network("up", 3).network("container", 1, 3, "tcp:4369:4369");
