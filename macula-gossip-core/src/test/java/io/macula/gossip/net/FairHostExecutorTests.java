@@ -41,7 +41,7 @@ class FairHostExecutorTests {
 		assertThat(this.running).hasSize(3);
 		submit("b", "b", false, true);
 		assertThat(this.running)
-			.as("tasks for unknown hosts use only three of the four permits, because the fourth permit is reserved for known hosts")
+			.as("one of the four permits stays reserved for known hosts")
 			.hasSize(3);
 		finishAll();
 		assertThat(this.done).containsExactly("noisy0", "noisy1", "a", "noisy2", "b", "noisy3", "noisy4");
