@@ -176,7 +176,7 @@ class MessengerTests {
 		thread.join();
 		assertThat(awaitStopped(Duration.ofDays(1))).isTrue();
 		assertThat(this.handled)
-			.as("a message that was queued before the messenger stopped is not handled after the messenger restarts")
+			.as("restarting the messenger discards its queued messages")
 			.containsExactly("first");
 	}
 
