@@ -40,9 +40,14 @@ class TwoNodesIT {
 		if (Boolean.parseBoolean(System.getenv("GOSSIP_TEST_STRICT"))) {
 			return;
 		}
-		try (GenericContainer<?> probe = new GenericContainer<>(baseImage())) {
+		try {
+			// Before any container exists, because each would try to pull Ryuk again
 			pullIfMissing(baseImage());
-			probe.withCommand("java", "-version").withStartupCheckStrategy(new OneShotStartupCheckStrategy()).start();
+			try (GenericContainer<?> probe = new GenericContainer<>(baseImage())) {
+				probe.withCommand("java", "-version")
+					.withStartupCheckStrategy(new OneShotStartupCheckStrategy())
+					.start();
+			}
 		}
 		catch (RuntimeException ex) {
 			String reason = "Skipping tests that need Docker and the image %s: install and start Docker, and let it reach a registry"
