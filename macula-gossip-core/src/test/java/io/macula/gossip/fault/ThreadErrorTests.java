@@ -196,12 +196,11 @@ class ThreadErrorTests {
 			List<String> seen = this.debugged.status();
 			List<String> seenByOther = other.status();
 			assertThat(seen)
-				.as("debugged node's status at step '%s' (other node's status: %s; debugged node's log: %s)",
-						when, seenByOther, this.debugged.log())
+				.as("debugged node's status at step '%s' (other node's status: %s; debugged node's log: %s)", when,
+						seenByOther, this.debugged.log())
 				.contains("member " + OTHER + " CONNECTED")
 				.noneMatch((line) -> line.startsWith("problem ") && !line.startsWith("problem Thread '"));
-			assertThat(seenByOther)
-				.as("other node's status at step '%s' (its log: %s)", when, other.log())
+			assertThat(seenByOther).as("other node's status at step '%s' (its log: %s)", when, other.log())
 				.contains("health UP", "member " + DEBUGGED + " CONNECTED");
 		});
 	}

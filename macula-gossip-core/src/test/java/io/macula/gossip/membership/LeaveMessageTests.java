@@ -220,8 +220,7 @@ class LeaveMessageTests {
 		assertThat(receiveAnnouncement(A, 101)).isEqualTo(AnnouncementOutcome.LEFT);
 		assertThat(receiveAnnouncement(A, 800)).isEqualTo(AnnouncementOutcome.LEFT);
 		assertThat(this.effects).endsWith("down a@host LEFT");
-		assertThat(receiveAnnouncement(A, 850))
-			.as("the node can rejoin half an interval after its leave message")
+		assertThat(receiveAnnouncement(A, 850)).as("the node can rejoin half an interval after its leave message")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(this.effects).endsWith("down a@host LEFT", "discovered a@host", "up a@host");
 	}

@@ -72,8 +72,7 @@ class LocalHealthBoundaryTests {
 			.isEqualTo(next + INTERVAL / 2);
 		health.ticked(next + 1, next);
 		health.ticked(next + LATE + 2, next + 1);
-		assertThat(health.detectFrom())
-			.as("a late tick after a punctual tick postpones failure detection")
+		assertThat(health.detectFrom()).as("a late tick after a punctual tick postpones failure detection")
 			.isEqualTo(next + LATE + 2 + INTERVAL / 2);
 	}
 

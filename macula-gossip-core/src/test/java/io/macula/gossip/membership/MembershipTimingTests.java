@@ -245,8 +245,7 @@ class MembershipTimingTests {
 		this.membership.announcementReceived(A, other, 0, 2);
 		assertThat(source()).isEqualTo(other);
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 3);
-		assertThat(source())
-			.as("when a node links from a different IP address, its UDP source address is cleared")
+		assertThat(source()).as("when a node links from a different IP address, its UDP source address is cleared")
 			.isNull();
 		receiveAnnouncement(4);
 		assertThat(source()).as("an announcement from the IP address of the link sets the node's UDP source address")

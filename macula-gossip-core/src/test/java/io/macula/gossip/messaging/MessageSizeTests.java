@@ -47,10 +47,8 @@ class MessageSizeTests {
 			assertRefused(limit, () -> messenger.call(B, "length", larger, Integer.class));
 			// Allow a minute for the call, because encrypting a large message is slow on
 			// a busy machine
-			assertThat(
-					messenger.call(B, "length", new byte[limit - HEADER_BYTES], Integer.class, Duration.ofMinutes(1))
-						.join())
-				.as("a message below the limit is still delivered over the same link")
+			assertThat(messenger.call(B, "length", new byte[limit - HEADER_BYTES], Integer.class, Duration.ofMinutes(1))
+				.join()).as("a message below the limit is still delivered over the same link")
 				.isEqualTo(limit - HEADER_BYTES);
 			assertThat(b.getMessageStatistics().dropped()).isZero();
 		}

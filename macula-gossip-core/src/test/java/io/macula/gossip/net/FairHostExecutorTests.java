@@ -40,9 +40,7 @@ class FairHostExecutorTests {
 		submit("a", "a", false, true);
 		assertThat(this.running).hasSize(3);
 		submit("b", "b", false, true);
-		assertThat(this.running)
-			.as("one of the four permits stays reserved for known hosts")
-			.hasSize(3);
+		assertThat(this.running).as("one of the four permits stays reserved for known hosts").hasSize(3);
 		finishAll();
 		assertThat(this.done).containsExactly("noisy0", "noisy1", "a", "noisy2", "b", "noisy3", "noisy4");
 	}

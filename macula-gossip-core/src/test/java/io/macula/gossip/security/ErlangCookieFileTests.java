@@ -76,8 +76,7 @@ class ErlangCookieFileTests {
 			this.script.link(this.script.portOf("victim"), EVIL, "from-file").close();
 			assertDialsUseOnlyTheOpenClusterCookie(server);
 		}
-		assertThat(this.victim.seen(EVIL))
-			.as("a remote node can link with the cookie from .erlang.cookie")
+		assertThat(this.victim.seen(EVIL)).as("a remote node can link with the cookie from .erlang.cookie")
 			.contains("up " + EVIL);
 	}
 

@@ -122,8 +122,7 @@ class NamespaceTrustTests {
 		assertThat(beginHandshake("10.78.0", port("victim", 4369)))
 			.as("the node answers no remote handshake on an interface that it does not use")
 			.isEmpty();
-		assertThat(names(1, "10.78.0.1", 4369))
-			.as("EPMD answers a local client on every interface")
+		assertThat(names(1, "10.78.0.1", 4369)).as("EPMD answers a local client on every interface")
 			.contains("name victim at port ");
 		Awaitility.await("the refused connection is logged")
 			.until(() -> victim.log(),

@@ -68,8 +68,7 @@ class SimulatedClusterPropertyTests {
 			.isTrue();
 		cluster.run(DETECTION_TIME);
 		assertThat(cluster.hasConverged()).as("the cluster stays converged after these faults:\n%s", chaos).isTrue();
-		assertThat(cluster.alternationErrors())
-			.as("no event is published out of order after these faults:\n%s", chaos)
+		assertThat(cluster.alternationErrors()).as("no event is published out of order after these faults:\n%s", chaos)
 			.isZero();
 		assertThat(cluster.areLinksConsistent())
 			.as("every link is registered on both of its nodes after these faults:\n%s", chaos)

@@ -79,8 +79,8 @@ final class SimulatedInstance {
 	void nodeDown(NodeName name) {
 		Runnable run = () -> {
 			assertThat(this.node.isLeader() && !this.node.isLinked(name))
-				.as("node %s must be the leader, and have no link to %s, to run its node-down listener",
-						this.node, name)
+				.as("node %s must be the leader, and have no link to %s, to run its node-down listener", this.node,
+						name)
 				.isTrue();
 			this.released.add(name);
 			this.rules.end(this.listener, Caller.CLUSTER);

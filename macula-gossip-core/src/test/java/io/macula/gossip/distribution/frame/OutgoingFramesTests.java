@@ -200,8 +200,7 @@ class OutgoingFramesTests {
 		assertThat(frames.poll()).isNull();
 		frames.offer(new byte[] { 1 });
 		writer.replyToTick();
-		assertThat(frames.poll())
-			.as("no keep-alive reply is sent if a data frame is already queued")
+		assertThat(frames.poll()).as("no keep-alive reply is sent if a data frame is already queued")
 			.containsExactly(1);
 		assertThat(frames.poll()).isNull();
 	}

@@ -127,8 +127,7 @@ class PendingHandshakesTests {
 		assertThat(eight.tryAcquire(from("2001:db8::3"))).isTrue();
 		advanceMillis(100);
 		assertThat(eight.tryAcquire(from("2001:db8::4"))).isTrue();
-		assertThat(busy.isClosed()).as("the address with the most permits loses its oldest connection")
-			.isTrue();
+		assertThat(busy.isClosed()).as("the address with the most permits loses its oldest connection").isTrue();
 		assertThat(other.isClosed()).isFalse();
 	}
 

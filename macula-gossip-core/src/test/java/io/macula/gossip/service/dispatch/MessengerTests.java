@@ -175,9 +175,7 @@ class MessengerTests {
 		this.released.countDown();
 		thread.join();
 		assertThat(awaitStopped(Duration.ofDays(1))).isTrue();
-		assertThat(this.handled)
-			.as("restarting the messenger discards its queued messages")
-			.containsExactly("first");
+		assertThat(this.handled).as("restarting the messenger discards its queued messages").containsExactly("first");
 	}
 
 	@Test

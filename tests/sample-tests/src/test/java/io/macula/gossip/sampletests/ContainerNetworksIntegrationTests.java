@@ -90,8 +90,7 @@ class ContainerNetworksIntegrationTests {
 		this.left.connect(this.onBoth, address);
 		backAt = Instant.now();
 		awaitAll();
-		assertThat(this.onBoth.nodeName())
-			.as("the node keeps its new name after it rejoins the disconnected network")
+		assertThat(this.onBoth.nodeName()).as("the node keeps its new name after it rejoins the disconnected network")
 			.isEqualTo(otherName);
 		assertThat(this.onLeft.seen()).containsExactly(name + " is down: UNRESPONSIVE", otherName + " is up");
 		assertThat(this.onLeft.timeOf(otherName + " is up")).isBefore(backAt.plus(TWO_INTERVALS));

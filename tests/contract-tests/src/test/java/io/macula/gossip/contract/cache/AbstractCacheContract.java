@@ -365,7 +365,8 @@ abstract class AbstractCacheContract {
 		assertThat(cache.get(key, String.class)).as("cache %s: the receiver drops the entry for key %s", subject, key)
 			.isNull();
 		assertThat(cache.get(OTHER, String.class))
-			.as("cache %s: after key %s is evicted, the receiver keeps other entries unless it must clear the cache", subject, key)
+			.as("cache %s: after key %s is evicted, the receiver keeps other entries unless it must clear the cache",
+					subject, key)
 			.isEqualTo(all ? null : "other");
 	}
 
