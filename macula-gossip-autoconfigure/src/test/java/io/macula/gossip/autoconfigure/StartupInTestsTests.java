@@ -90,9 +90,7 @@ class StartupInTestsTests {
 		}
 
 		/**
-		 * Load the context of a test class, and print the packet count.
-		 * @param arguments the name of the test class
-		 * @throws Exception if the class cannot be loaded
+		 * Load the context of a test class, and print how many packets are sent during loading and for one second afterwards.
 		 */
 		public static void main(String[] arguments) throws Exception {
 			long before = sent();

@@ -33,7 +33,7 @@ import org.springframework.context.ApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link ErlangRpc} and casts, with an Elixir node.
+ * Tests that call an Elixir node through {@link ErlangRpc}, and send it one-way messages ({@code GenServer.cast}).
  */
 @RequiresBeam
 @Tag("slow")

@@ -147,9 +147,7 @@ class ThreadErrorTests {
 	}
 
 	/**
-	 * Control which node opens the link. After a restart both nodes dial, and either
-	 * connection could become the link. If the {@code cause} needs an outgoing link, this
-	 * method suspends the debugged node's incoming connections, and vice versa.
+	 * Control which node opens the link, because both nodes dial after a restart. For {@code OUTGOING_LINK}, stop the debugged node from accepting connections. For {@code INCOMING_LINK}, stop it from dialling.
 	 */
 	private static void holdOppositeDirection(Debugger debugger, Cause cause) {
 		if (cause == Cause.OUTGOING_LINK) {

@@ -54,7 +54,7 @@ class EncryptionTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectTo.class)
-	void linksShouldBeEncryptedWithEveryConnectToSetting(ConnectTo rule) {
+	void linksShouldBeEncryptedForEveryValueOfTheConnectToProperty(ConnectTo rule) {
 		UnaryOperator<GossipClusterBuilder> settings = (builder) -> builder.secret("hush")
 			.links((links) -> links.setConnectTo(rule));
 		assertLinked(node("a", settings), node("b", settings), true);

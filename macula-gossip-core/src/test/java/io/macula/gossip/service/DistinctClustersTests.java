@@ -52,7 +52,7 @@ class DistinctClustersTests {
 	}
 
 	@Test
-	void heartbeatClustersOnTheSamePortShouldBeRejectedWhenOnlyOneClusterHasASecret() {
+	void checkShouldFailWhenOpenAndSecuredHeartbeatClustersShareAPort() {
 		add("first", (builder) -> builder.connectionMode(ConnectionMode.HEARTBEAT));
 		add("second", (builder) -> builder.connectionMode(ConnectionMode.HEARTBEAT).cluster("audit").secret("s"));
 		assertRefused("port: ", "'default' and 'audit'", "230.1.1.251", "45892");

@@ -13,7 +13,7 @@ class CertificateHostsTests {
 	@ParameterizedTest
 	@CsvSource({ "db.example.org, DB.example.org", "*.example.org, db.example.org", "127.0.0.1, 127.0.0.1",
 			"fd77:0:0:0:0:0:0:1, fd77::1", "localhost, localhost", "*.xn--bcher-kva.example, a.xn--bcher-kva.example" })
-	void hostShouldMatchACertificateNameThatCoversTheHost(String name, String host) {
+	void hostShouldMatchAnEquivalentOrWildcardCertificateName(String name, String host) {
 		assertThat(CertificateHosts.matches(name, host)).isTrue();
 	}
 

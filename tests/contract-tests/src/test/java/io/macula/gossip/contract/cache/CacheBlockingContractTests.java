@@ -144,7 +144,7 @@ class CacheBlockingContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void commitShouldNotMakeEveryWaitingReaderReloadTheEntry(boolean clears) {
+	void waitingReadersShouldShareOneReloadWhenATransactionEvictsTheEntryBeingLoaded(boolean clears) {
 		CompletableFuture<String> slow = new CompletableFuture<>();
 		AtomicInteger loads = new AtomicInteger();
 		Cache cache = loadingCache((key) -> {

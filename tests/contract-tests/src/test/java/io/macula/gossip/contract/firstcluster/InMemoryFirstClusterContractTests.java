@@ -188,7 +188,7 @@ class InMemoryFirstClusterContractTests {
 	}
 
 	@Test
-	void metadataEnvironmentVariableInAPropertiesFileShouldBeReportedAsIgnored(CapturedOutput output) {
+	void metadataPropertyWrittenLikeAnEnvironmentVariableShouldBeReportedAsIgnored(CapturedOutput output) {
 		withVariable("METADATA_RACK", "a", Map.of("MACULA_GOSSIP_METADATA_ZONE", "a"))
 			.run((context) -> assertThat(lines(output, "is ignored")).hasSize(1));
 	}
