@@ -277,7 +277,7 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void architectureRulesShouldBeCheckedAgainstProductionClasses() {
+	void archUnitShouldFindTheProductionClasses() {
 		assertThat(CLASSES.contain(NodeName.class)).isTrue();
 		assertThat(isPlainValue(CLASSES.get(NodeName.class))).isTrue();
 		assertThat(isPlainValue(CLASSES.get(NodeUpEvent.class))).isFalse();

@@ -93,7 +93,7 @@ class DocumentedMessagesTests {
 	}
 
 	@Test
-	void searchShouldNotFindAMessageThatIsNotInTheCode() {
+	void sourceSearchShouldFindNoMatchForAnInventedMessage() {
 		assertThat(found("EPMD at … does not know a node")).isFalse();
 		assertThat(found("its host … is known here")).isFalse();
 	}

@@ -63,7 +63,7 @@ class FirstReleaseApiTests {
 	}
 
 	@Test
-	void deprecatedProtocolEnumShouldStillSelectTheProtocolAndItsDefaultAddress() {
+	void builderShouldStillAcceptTheDeprecatedProtocolEnum() {
 		GossipStatus status = this.builder.protocol(io.macula.gossip.service.Protocol.LIBCLUSTER).build().getStatus();
 		assertThat(status.protocol()).isEqualTo(Protocol.LIBCLUSTER);
 		assertThat(status.group().getHostString())
@@ -71,7 +71,7 @@ class FirstReleaseApiTests {
 	}
 
 	@Test
-	void failureDetectionMethodShouldSetAllFourTimeouts() {
+	void builderShouldApplyAllFourFailureDetectionTimeouts() {
 		AtomicReference<FailureDetectionSettings> settings = new AtomicReference<>();
 		this.builder
 			.failureDetection(Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofSeconds(3),
