@@ -81,7 +81,7 @@ class GossipEndpointTests {
 	}
 
 	@Test
-	void announceOperationShouldSendAnnouncementsOnlyInRunningClusters() {
+	void endpointShouldTriggerAnnouncementsOnlyInRunningClusters() {
 		assertThat(this.endpoint.announce().announced()).containsExactly("default");
 		then(this.service).should().broadcastNow();
 		then(this.stopped).should(never()).broadcastNow();

@@ -81,7 +81,7 @@ class MessageObservationsTests {
 	}
 
 	@Test
-	void whenMoreThan100HandlerNamesAreUsedShouldTagFurtherNamesAsOther() throws Exception {
+	void handlerTagShouldFallBackToOtherAfter100DistinctNames() throws Exception {
 		for (int i = 0; i < 101; i++) {
 			this.observations.call("default", NODE, "name" + i, () -> CompletableFuture.completedFuture(1));
 		}
