@@ -156,7 +156,7 @@ class ConfigurationMetadataTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "addr", "peers" })
-	void hintedAddressesShouldAppearInTheDocumentation(String property) throws IOException {
+	void addressesSuggestedByTheIdeShouldAppearInTheDocumentation(String property) throws IOException {
 		String documentation = Files.readString(Path.of("..", "docs", "properties.md"))
 				+ Files.readString(Path.of("..", "docs", "networks.md"));
 		assertThat(valuesFor("macula.gossip." + property)).isNotEmpty()

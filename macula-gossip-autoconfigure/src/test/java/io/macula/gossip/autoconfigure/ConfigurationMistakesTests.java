@@ -73,7 +73,7 @@ class ConfigurationMistakesTests {
 	@ValueSource(strings = { "secret={cipher}AQBhush", "secret=ENC(hush)", "secret=${sm://hush}", "secret=${sm@hush}",
 			"secret=@hush.key@", "secret=#{hush}", "distribution.cookie={cipher}hush",
 			"distribution.accepted-cookies[0]={{hush}}", "distribution.accepted-cookies=old,ENC(hush)" })
-	void secretOrCookieThatIsStillEncryptedShouldCauseAWarningThatOmitsTheValue(String line) {
+	void warningAboutAnUndecryptedSecretOrCookieShouldNotRevealIt(String line) {
 		properties(line)
 			.run((context) -> assertThat(this.output).contains("was not decrypted or resolved").doesNotContain("hush"));
 	}
@@ -108,7 +108,7 @@ class ConfigurationMistakesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "hush,hush", "hush\n" })
-	void commaOrLineBreakInTheAcceptedSecretsVariableShouldCauseAWarning(String value) {
+	void startUpShouldWarnWhenOneVariableSeemsToHoldSeveralAcceptedSecrets(String value) {
 		assertThat(warnings(environment(this.contextRunner,
 				Map.of("MACULA_GOSSIP_SECRET", "new", "MACULA_GOSSIP_ACCEPTEDSECRETS", value))))
 			.singleElement()
@@ -126,7 +126,7 @@ class ConfigurationMistakesTests {
 	}
 
 	@Test
-	void whenVariableIsUnsetInATestContextShouldWarnInsteadOfFailing() {
+	void unresolvedPlaceholderShouldOnlyCauseAWarningInTests() {
 		assertThat(warnings(properties("secret=${UNSET}").withInitializer(
 				(context) -> new QuietTestsContextCustomizerFactory().createContextCustomizer(getClass(), List.of())
 					.customizeContext(context, null))))
@@ -137,7 +137,7 @@ class ConfigurationMistakesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "$HUSH", "$(HUSH)", "%HUSH%" })
-	void whenVariableUsesNonSpringSyntaxShouldWarn(String value) {
+	void startUpShouldWarnWhenASecretLooksLikeAShellVariable(String value) {
 		assertThat(warnings(properties("secret=" + value))).singleElement()
 			.asString()
 			.contains("${NAME}")

@@ -54,7 +54,7 @@ class DevtoolsRestartTests {
 	private Path directory;
 
 	@Test
-	void applicationShouldRejoinOnceWithoutLeakingThreadsAfterADevtoolsRestart() throws Exception {
+	void applicationShouldRejoinWithoutLeakingThreadsAfterADevtoolsRestart() throws Exception {
 		ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
 		scheduler.initialize();
 		GossipClusterService other = other(scheduler);

@@ -122,7 +122,7 @@ class GossipAutoConfigurationTests {
 	}
 
 	@Test
-	void applicationShouldStartWhenTheMetadataHasNoRoomForTheWebServerPort() {
+	void applicationShouldStartWhenMetadataIsTooFullToAddTheHttpPort() {
 		String[] metadata = IntStream.range(0, 64)
 			.mapToObj((i) -> "macula.gossip.metadata.key" + i + "=value")
 			.toArray(String[]::new);

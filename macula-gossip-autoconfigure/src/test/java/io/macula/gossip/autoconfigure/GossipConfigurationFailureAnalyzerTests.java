@@ -89,7 +89,7 @@ class GossipConfigurationFailureAnalyzerTests {
 	}
 
 	@Test
-	void whenAutoConfigurationIsAbsentShouldLeaveMissingBeanAnalysisToSpringBoot(CapturedOutput output) {
+	void springBootShouldReportTheMissingServiceBeanWhenAutoConfigurationIsAbsent(CapturedOutput output) {
 		SpringApplication application = new SpringApplication(Needs.class);
 		application.setWebApplicationType(WebApplicationType.NONE);
 		assertThatException().isThrownBy(() -> application.run());

@@ -105,7 +105,7 @@ class GossipHandlerTests {
 	}
 
 	@Test
-	void handlerShouldBeRegisteredWithTheClusterThatItNames() {
+	void handlerShouldBeRegisteredWithTheClusterNamedInItsAnnotation() {
 		this.contextRunner
 			.withBean("audit", GossipClusterService.class, () -> HandlerRecorder.service("audit", this.auditHandlers),
 					(definition) -> ((AbstractBeanDefinition) definition).setDefaultCandidate(false))

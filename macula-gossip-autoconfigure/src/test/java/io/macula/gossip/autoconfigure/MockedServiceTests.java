@@ -57,7 +57,7 @@ class MockedServiceTests {
 		private GossipClusterService service;
 
 		@Test
-		void shouldCreateServiceWithoutUsingMockedPublisher() {
+		void serviceShouldBeCreatedWithoutCallingTheApplicationsMockedPublisher() {
 			assertThat(this.service.getCluster()).isEqualTo("default");
 			then(this.publisher).shouldHaveNoInteractions();
 		}

@@ -145,7 +145,7 @@ class SslBundleLinkTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void whenVerifyHostIsEnabledShouldLinkOnlyIfCertificateMatchesTheRemoteHost() throws Exception {
+	void hostVerificationShouldRefuseANodeWhoseCertificateNamesAnotherHost() throws Exception {
 		TestCertificates certificates = TestCertificates.create(this.directory);
 		ApplicationContextRunner strict = secure(certificates)
 			.withPropertyValues("macula.gossip.distribution.ssl.verify-host=true");

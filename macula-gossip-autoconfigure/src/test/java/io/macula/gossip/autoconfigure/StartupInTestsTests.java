@@ -44,7 +44,7 @@ class StartupInTestsTests {
 	}
 
 	@Test
-	void shouldNotAffectTestContextCaching() {
+	void identicallyConfiguredTestsShouldStillShareOneCachedContext() {
 		TestContext first = new TestContextManager(PlainTest.class).getTestContext();
 		TestContext second = new TestContextManager(SecondPlainTest.class).getTestContext();
 		assertThat(first.getApplicationContext()).isSameAs(second.getApplicationContext());
