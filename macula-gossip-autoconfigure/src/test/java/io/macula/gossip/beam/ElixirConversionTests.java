@@ -76,7 +76,7 @@ class ElixirConversionTests {
 
 	@ParameterizedTest
 	@MethodSource("converters")
-	void whenTermIsAmbiguousShouldReadItAsTheDeclaredType(GossipMessageConverter converter) {
+	void readerShouldConvertAnAmbiguousTermToTheDeclaredJavaType(GossipMessageConverter converter) {
 		Term keywords = ListTerm.of(TupleTerm.of(AtomTerm.of("limit"), Term.of(5)));
 		Term term = Term.of(Map.of("text", List.of(104, 105), "bytes", "hi", "price", "9.90", "status",
 				AtomTerm.of("paid"), "options", keywords, "pairs", keywords, "undeclared", new byte[] { -1 }));

@@ -75,7 +75,7 @@ class ErlangNodesTests {
 	}
 
 	@Test
-	void linkShouldStayUpWhenTheRemoteHostDiffersFromTheConfiguredHost(CapturedOutput output) throws Exception {
+	void jvmShouldStayLinkedToAnErlangNodeConfiguredUnderAnotherAddress(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext jvm = start("macula.gossip.erlang-nodes=shop@127.0.0.1");
 		List<Object> downs = new CopyOnWriteArrayList<>();
 		NodeName realName = NodeName.of("shop@127.0.0.2");

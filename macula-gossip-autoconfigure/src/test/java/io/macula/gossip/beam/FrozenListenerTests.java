@@ -56,7 +56,7 @@ class FrozenListenerTests {
 	}
 
 	@Test
-	void responsiveJvmShouldStayConnectedToElixirAfterPubSubStops() throws Exception {
+	void elixirShouldNotDisconnectAJvmThatStopsItsPubSub() throws Exception {
 		ApplicationContext jvm = this.cluster.start("a", Listeners.class, "macula.gossip.interval=500ms");
 		this.cluster.startElixir();
 		this.cluster.eval(START_PUBSUB);

@@ -120,7 +120,7 @@ class PhoenixProductionTests {
 
 	@Test
 	@Requires(Unix.class)
-	void jvmShouldLogNoWarningWhenItReconnectsToTheReplacementOfAFrozenElixirNode(CapturedOutput output)
+	void jvmShouldReconnectWithoutWarningsAfterAFrozenElixirNodeIsReplaced(CapturedOutput output)
 			throws Exception {
 		ElixirNode elixir = startPhoenix();
 		GossipClusterService service = this.cluster.start("a", Rows.class, LISTED).getBean(GossipClusterService.class);

@@ -136,7 +136,7 @@ class PhoenixValuesTests {
 	}
 
 	@Test
-	void listenerShouldReceiveOnlyTheEventThatItNames(CapturedOutput output) throws InterruptedException {
+	void listenerShouldReceiveOnlyTheEventNamedInItsAnnotation(CapturedOutput output) throws InterruptedException {
 		broadcast("events", "{Orders, :deleted, %{id: 1}}");
 		assertThat(receive("events", "{Orders, :created, %{id: 2}}")).isEqualTo(new Order(2, null, null, null));
 		assertThat(output).doesNotContain("without an event");
