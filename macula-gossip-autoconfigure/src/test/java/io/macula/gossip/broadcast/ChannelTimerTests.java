@@ -20,7 +20,7 @@ class ChannelTimerTests {
 	private final ChannelTimer timer = new ChannelTimer(Channel.EVENTS);
 
 	@Test
-	void whenClosedShouldFinishScheduledTasksAndRefuseNewOnes() {
+	void closedTimerShouldFinishScheduledTasksAndRefuseNewOnes() {
 		CompletableFuture<Thread> task = new CompletableFuture<>();
 		this.timer.schedule(() -> task.complete(Thread.currentThread()), SendWindow.CALL_INTERVAL_NANOS);
 		this.timer.close();

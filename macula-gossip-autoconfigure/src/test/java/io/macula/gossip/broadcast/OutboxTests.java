@@ -47,7 +47,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void outboxShouldStillSendWhenGetTrustedNodesThrowsAnError() throws Exception {
+	void outboxShouldStillSendWhenLookingUpTrustedNodesFails() throws Exception {
 		given(this.channel.cluster.getTrustedNodes()).willThrow(new Error("blocking call"));
 		CompletableFuture<Receipt> receipt = this.channel.publish(1);
 		this.channel.settle();
@@ -78,7 +78,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenItemsComeInABurstShouldSendThemAsABatchWithoutAwaitingConfirmation() throws Exception {
+	void outboxShouldBatchABurstOfItemsWithoutWaitingForConfirmation() throws Exception {
 		IntStream.range(0, 4).forEach((i) -> this.channel.publish(1));
 		this.channel.pass(SendWindow.LINGER_NANOS);
 		assertThat(this.channel.network).extracting(InTransit::isCall).containsExactly(true, false);
@@ -87,7 +87,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void confirmSoonShouldRequestTheConfirmationWithoutDelay() throws Exception {
+	void outboxShouldRequestConfirmationImmediatelyWhenTheCallerAsksForIt() throws Exception {
 		for (int i = 0; i < 3; i++) {
 			CompletableFuture<Receipt> receipt = this.channel.publish(1);
 			this.channel.outbox.confirmSoon();
@@ -97,7 +97,7 @@ class OutboxTests {
 	}
 
 	@Test
-	void whenEveryItemHasFailedShouldNotRequestAnotherConfirmation() {
+	void outboxShouldNotRequestConfirmationForItemsThatAlreadyFailed() {
 		CompletableFuture<Receipt> receipt = this.channel.publish(1);
 		this.channel.loseOne(CallException.Reason.NO_PROCESS);
 		this.channel.outbox.confirmSoon();
