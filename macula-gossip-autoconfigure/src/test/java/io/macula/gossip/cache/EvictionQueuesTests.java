@@ -82,7 +82,7 @@ class EvictionQueuesTests {
 	}
 
 	@Test
-	void receiverShouldEvictAllKeysOfAClassWhoseFieldsDifferOnTheSender() throws InterruptedException {
+	void receiverShouldEvictAllKeysOfAClassWhenTheSenderDeclaresDifferentFields() throws InterruptedException {
 		record Sku(String name, int size) {
 		}
 		Cache cache = new ConcurrentMapCache("prices");
@@ -95,7 +95,7 @@ class EvictionQueuesTests {
 	}
 
 	@Test
-	void whenKeyTypeIsARecordOnSenderButNotOnReceiverShouldEvictAllKeysOfThatType() throws InterruptedException {
+	void receiverShouldEvictAllKeysOfAClassWhenOnlyTheSenderDeclaresItAsARecord() throws InterruptedException {
 		class Sku {
 
 		}
