@@ -26,7 +26,7 @@ class PublishFutureTests {
 	}
 
 	@Test
-	void sendingADeferredEventShouldRequestConfirmationOnlyIfACallerIsWaiting() {
+	void futureShouldRequestDeliveryConfirmationOnlyIfACallerIsWaiting() {
 		AtomicInteger requests = new AtomicInteger();
 		new PublishFuture(requests::incrementAndGet).sent();
 		assertThat(requests).hasValue(0);
