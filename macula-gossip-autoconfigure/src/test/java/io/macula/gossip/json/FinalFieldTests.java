@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 class FinalFieldTests {
 
 	@Test
-	void whenTheValueIsUnchangedShouldNotSetTheField() throws NoSuchFieldException {
+	void finalFieldShouldNotBeWrittenWhenItsValueIsUnchanged() throws NoSuchFieldException {
 		FinalField field = field();
 		assertThatNoException().isThrownBy(() -> {
 			field.set(new Order(new UUID(1, 2)), new UUID(1, 2));
