@@ -74,7 +74,7 @@ class ElectionLoopTests {
 	}
 
 	@Test
-	void nodeShouldVoteForANewCandidateOnlyAfterNotifyingThePreviousCandidate() {
+	void nodeShouldNotifyItsPreviousCandidateBeforeVotingForAnother() {
 		start(2, A, B);
 		this.responses.put(A, claim(1, false, A));
 		this.responses.put(B, claim(2, false, A));
@@ -148,7 +148,7 @@ class ElectionLoopTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true,keep-alive,never been ready", "false,never been ready,keep-alive" })
-	void warningAboutASkippedStartUpTaskShouldDependOnWhetherTheInstanceWasEverReady(boolean wasReady, String advice,
+	void warningAboutASkippedStartUpTaskShouldSayIfTheInstanceWasNeverReady(boolean wasReady, String advice,
 			String other) {
 		start(1);
 		given(this.cluster.hasBeenReady()).willReturn(wasReady);
@@ -164,7 +164,7 @@ class ElectionLoopTests {
 
 	@ParameterizedTest
 	@CsvSource({ "false,false,0", "true,false,1", "true,true,1" })
-	void skippedJobShouldCauseAWarningOnlyIfTheLeaderWasDown(boolean down, boolean leadsMeanwhile, int warnings) {
+	void followerShouldWarnAboutASkippedJobOnlyIfTheLeaderWasDown(boolean down, boolean leadsMeanwhile, int warnings) {
 		start(1, A);
 		this.responses.put(A, claim(1, true, A));
 		run(10);

@@ -301,7 +301,7 @@ class ElectionSimulationTests {
 	}
 
 	@Test
-	void eachNodeShouldHaveOneLeaderEvenIfOnlySomeNodesSetAnEnvironment() {
+	void eachNodeShouldSeeExactlyOneLeaderWhenEnvironmentsAreMixed() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = new SimulatedElection(random, 1);
 			for (int change = 0; change < 7; change++) {

@@ -72,7 +72,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void delayedCronRunShouldStillExecuteAfterADirectCallToTheJobIsSkipped() {
+	void skippingAManualJobCallShouldNotCancelADelayedCronRun() {
 		SimulatedInstance only = start(CRON);
 		this.application.run(30_000);
 		only.keepBusy(12_000);
@@ -87,7 +87,7 @@ class JobSimulationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true,20000,1", "false,0,0" })
-	void newLeaderShouldDelayAnInterruptedJobUnlessThePreviousLeaderCrashed(boolean left, long skipped, int warnings) {
+	void newLeaderShouldDelayAnUnfinishedJobOnlyIfItsPredecessorLeftGracefully(boolean left, long skipped, int warnings) {
 		SimulatedJob export = new SimulatedJob("export", SimulatedJob.Kind.CRON, 2_000, 600_000);
 		SimulatedInstance leader = start(export);
 		SimulatedInstance successor = start(export);
@@ -159,7 +159,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void followerShouldNotWarnAboutANewStartUpTaskWhenItsDeploymentIsRolledBack() {
+	void followerShouldNotWarnWhenItStopsBeforeRunningANewStartUpTask() {
 		start();
 		SimulatedInstance added = start(TASK);
 		added.node.stop();
