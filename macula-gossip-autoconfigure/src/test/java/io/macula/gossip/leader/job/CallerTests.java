@@ -58,7 +58,7 @@ class CallerTests {
 	}
 
 	@Test
-	void shouldIdentifyTheCallerTypeFromTheCallStack() {
+	void callStackShouldRevealWhatTriggeredAJob() {
 		assertThat(caller()).isEqualTo(Caller.APPLICATION);
 		this.contextRunner.run((context) -> {
 			Application application = context.getBean(Application.class);
