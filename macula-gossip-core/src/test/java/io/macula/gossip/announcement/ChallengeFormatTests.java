@@ -28,7 +28,7 @@ class ChallengeFormatTests {
 	private final ChallengeFormat format = new ChallengeFormat(List.of(this.key));
 
 	@Test
-	void responseShouldIncludeTheTlsFlagOnlyIfTheChallengerUnderstandsThatFlag() {
+	void responseShouldOmitTheTlsFlagForALegacyChallenge() {
 		Decoded.Challenge challenge = (Decoded.Challenge) decode(this.format,
 				this.format.challenge(NODE, ChallengeFormat.newNonce(), 0));
 		byte[] response = this.format.response(challenge, 4711, 17, true);

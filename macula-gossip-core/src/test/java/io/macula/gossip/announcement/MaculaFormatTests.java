@@ -60,7 +60,7 @@ class MaculaFormatTests {
 	}
 
 	@Test
-	void whenThereIsNoSecretShouldSendPortInSignatureField() {
+	void unsignedAnnouncementShouldCarryThePortInPlaceOfTheSignature() {
 		byte[] datagram = this.open.announcement(NODE, 45_892);
 		assertThat(new String(datagram, StandardCharsets.US_ASCII))
 			.isEqualTo("MACULA_GOSSIP:orders-1@192.168.1.17|" + "0".repeat(60) + "B344");
