@@ -145,7 +145,7 @@ class BeamClusterTests {
 	}
 
 	@Test
-	void jvmNodeShouldNotRedialABeamNodeThatIgnoresChallenges() throws Exception {
+	void jvmNodeShouldNotRedialABeamNodeThatIgnoresUdpChallenges() throws Exception {
 		GossipClusterService jvm = jvm("macula", "hush", "cookie",
 				(links) -> links.setConnectTo(ConnectTo.PROVEN_EACH_TIME));
 		start(jvm);

@@ -54,7 +54,7 @@ class BeamDeploymentTests {
 	}
 
 	@Test
-	void jvmNodeShouldNeedAnAdvertisedHostToLinkToABeamNodeWithAShortName() throws Exception {
+	void linkingToABeamNodeWithAShortNameShouldRequireAnAdvertisedHost() throws Exception {
 		List<String> epmd = new ArrayList<>(this.lan.command(2));
 		epmd.add("epmd");
 		try (ChildProcess daemon = new ChildProcess(new ProcessBuilder(epmd))) {
