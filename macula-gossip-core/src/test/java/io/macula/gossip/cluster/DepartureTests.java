@@ -45,7 +45,7 @@ class DepartureTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void explainShouldSayWhyANodeLeftEvenAfterTheNodeIsNoLongerListed(ConnectionMode mode) {
+	void serviceShouldExplainWhyANodeLeftEvenAfterRemovingIt(ConnectionMode mode) {
 		GossipClusterService a = this.cluster.linkedNode("a@127.0.0.1", (builder) -> builder.connectionMode(mode));
 		GossipClusterService b = this.cluster.linkedNode(B.value(), (builder) -> builder.connectionMode(mode));
 		this.cluster.startAndAwaitFullMesh();

@@ -96,7 +96,7 @@ class QuietPeerTests {
 	}
 
 	@Test
-	void previouslyAnnouncedNodeShouldBeReportedDownWhenItIgnoresProbes() throws Exception {
+	void nodeThatStopsAnnouncingAndIgnoresProbesShouldBeReportedDown() throws Exception {
 		Thread ticking = link();
 		try (DatagramChannel sender = Loopback.openSender()) {
 			Loopback.send(sender, this.cluster.port(), ("MACULA_GOSSIP:" + QUIET).getBytes(StandardCharsets.UTF_8));
