@@ -25,7 +25,7 @@ class ThreadFaultsTests {
 	}
 
 	@Test
-	void ordinaryExceptionShouldBeRecordedOnlyByTheRecordFailureMethod() {
+	void ordinaryExceptionShouldBeRecordedOnlyWhenExplicitlyReportedAsAFailure() {
 		ThreadFaults.recordIfError(new IllegalStateException("a stranger's"));
 		assertThat(ThreadFaults.recentFailure(this.begun)).isNull();
 		ThreadFaults.recordFailure(new IOException("Too many open files"));
@@ -41,7 +41,7 @@ class ThreadFaultsTests {
 	}
 
 	@Test
-	void runUntilDoneShouldRetryAfterAnOutOfMemoryError() {
+	void taskShouldBeRetriedAfterAnOutOfMemoryError() {
 		AtomicInteger attempts = new AtomicInteger();
 		ThreadFaults.runUntilDone(() -> {
 			if (attempts.incrementAndGet() < 3) {
