@@ -32,7 +32,7 @@ class CachedListingTests {
 	}
 
 	@Test
-	void rebuildsShouldBeRateLimitedWhenTheNameListKeepsChanging() {
+	void cachedNameListShouldBeRebuiltAtALimitedRate() {
 		Set<byte[]> held = Collections.newSetFromMap(new IdentityHashMap<>());
 		for (int i = 0; i < 1000; i++) {
 			this.listing.changed();
