@@ -42,7 +42,7 @@ class GenCallTests {
 	}
 
 	@Test
-	void replyToAnAliasShouldUseAnOperationThatTheRemoteNodeSupports() throws Exception {
+	void replyToAProcessAliasShouldUseAMessageTypeTheCallerSupports() throws Exception {
 		for (Term tag : new Term[] { ALIAS, ListTerm.withTail(List.of(ALIAS), AtomTerm.of("more")) }) {
 			GenCall call = new GenCall(PID, tag, Term.of(1));
 			assertThat(call.monitor()).isEqualTo(REFERENCE);
@@ -61,7 +61,7 @@ class GenCallTests {
 	}
 
 	@Test
-	void whenMessageIsNotACallShouldReturnNull() {
+	void parsingShouldReturnNullWhenTheMessageIsNotAGenServerCall() {
 		assertThat(GenCall.read(Term.of(1))).isNull();
 		assertThat(GenCall.read(TupleTerm.of(AtomTerm.of("$gen_call"), PID, Term.of(1)))).isNull();
 		assertThat(GenCall.read(TupleTerm.of(AtomTerm.of("$gen_cast"), Term.of(1)))).isNull();

@@ -36,7 +36,7 @@ class IdleTimeoutInputTests {
 	}
 
 	@Test
-	void readShouldInvokeACallbackAfterEveryAttempt() throws Exception {
+	void inputShouldRunItsCallbackAfterEveryReadIncludingTimeouts() throws Exception {
 		assertThat(input(new Timeouts(3)).read()).isEqualTo(7);
 		assertThat(this.onDataCalls).hasValue(1);
 		assertThat(this.afterReadCalls).hasValue(4);

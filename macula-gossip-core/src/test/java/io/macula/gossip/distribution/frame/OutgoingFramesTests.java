@@ -104,7 +104,7 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void offerStateShouldReplaceAQueuedFrameWithTheSameName() throws Exception {
+	void newStateFrameShouldReplaceAQueuedFrameWithTheSameName() throws Exception {
 		for (int i = 0; i < 100; i++) {
 			assertThat(this.frames.offerState("a", new byte[10])).isTrue();
 		}
@@ -118,7 +118,7 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void blockedOfferShouldSucceedOnceTheQueueHasSpace() throws Exception {
+	void blockedSenderShouldProceedOnceTheQueueHasSpace() throws Exception {
 		assertThat(this.frames.offer(new byte[10])).isTrue();
 		assertThat(this.frames.offer(new byte[10], 1)).isFalse();
 		byte[] taken = this.frames.poll();
@@ -173,7 +173,7 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void blockedOfferShouldSucceedOnceAnotherLinkReleasesSharedMemory() throws Exception {
+	void blockedSenderShouldProceedOnceAnotherLinkReleasesSharedMemory() throws Exception {
 		ByteBudget memory = new ByteBudget(10 + FRAME);
 		OutgoingFrames one = new OutgoingFrames(10, 100, memory.account(), this.control.account());
 		OutgoingFrames other = new OutgoingFrames(10, 100, memory.account(), this.control.account());
