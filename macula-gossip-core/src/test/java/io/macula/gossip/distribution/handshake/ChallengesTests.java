@@ -17,7 +17,7 @@ class ChallengesTests {
 	private final Challenges challenges = new Challenges();
 
 	@Test
-	void checkShouldRejectAPendingChallengeThatThisNodeIssued() {
+	void nodeShouldRejectItsOwnChallengeWhenItIsRelayedBack() {
 		int ours = this.challenges.issue();
 		assertThatExceptionOfType(HandshakeException.class).isThrownBy(() -> this.challenges.check(ours))
 			.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(Reason.RELAYED));

@@ -74,7 +74,7 @@ class HostileHandshakeTests {
 	}
 
 	@Test
-	void handshakeShouldAcceptTheSingleFlagThatStandsForAllMandatoryFlags() throws Exception {
+	void handshakeShouldAcceptTheOtp25DigestFlagInPlaceOfMandatoryFlags() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
 		accept(peer);
 		peer.write(HandshakeMessages.name(MemoryPeer.node("b@host", DistributionFlags.MANDATORY_25_DIGEST, 1)));
