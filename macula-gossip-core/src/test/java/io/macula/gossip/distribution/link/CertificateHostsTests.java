@@ -21,7 +21,7 @@ class CertificateHostsTests {
 	@CsvSource({ "example.org, db.example.org", "*.example.org, example.org", "*.example.org, a.db.example.org",
 			"*.org, example.org", "*, localhost", "d*.example.org, db.example.org", "*.0.0.1, 127.0.0.1",
 			"127.0.0.1, localhost", "127.0.0.2, 127.0.0.1", "fd77::2, fd77::1", "*.example.org, .example.org" })
-	void hostShouldNotMatchACertificateNameForOtherHosts(String name, String host) {
+	void hostShouldNotMatchADifferentNameOrAnOverlyBroadWildcard(String name, String host) {
 		assertThat(CertificateHosts.matches(name, host)).isFalse();
 	}
 

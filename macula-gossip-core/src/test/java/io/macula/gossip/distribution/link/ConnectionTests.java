@@ -18,7 +18,7 @@ class ConnectionTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void connectionOnALoopbackAliasShouldNotReportItsLocalAddressAsLost() throws Exception {
+	void connectionShouldTreatALoopbackAliasAsAValidLocalAddress() throws Exception {
 		// Test with 127.0.1.1, because nodes on Debian often use this address. Debian
 		// maps the machine's host name to it.
 		InetAddress alias = InetAddress.getByName("127.0.1.1");

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class DialTests {
 
 	@Test
-	void setSocketShouldCloseTheSocketWhenTheDialIsAlreadyCancelled() throws Exception {
+	void cancelledDialShouldCloseAnySocketGivenToIt() throws Exception {
 		Dial dial = new Dial(NodeName.of("a@host"), null);
 		dial.end();
 		try (Socket next = new Socket()) {

@@ -41,12 +41,12 @@ class LinkSlotTests {
 	}
 
 	@Test
-	void shouldRejectAConnectionFromAnErlangNodeWhoseNameSortsBeforeOurs() {
+	void simultaneousConnectionFromAnErlangNodeWithALowerNameShouldBeRejected() {
 		assertThat(this.slot.isFreeFor(this.slow, LESSER, SELF, 0)).isFalse();
 	}
 
 	@Test
-	void shouldAllowAConnectionFromAJavaNodeUntilOurDialStartsAuthenticating() {
+	void simultaneousConnectionFromAJavaNodeShouldBeAllowedUntilWeStartAuthenticating() {
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_JAVA, SELF, 0)).isTrue();
 		assertThat(this.dial.beginAuthentication(0)).isTrue();
 		assertThat(this.slot.isFreeFor(this.slow, LESSER_JAVA, SELF, 0)).isFalse();
@@ -88,7 +88,7 @@ class LinkSlotTests {
 	}
 
 	@Test
-	void ourDialShouldWaitForAConnectingJavaNodeWhoseNameSortsBeforeOurs() {
+	void dialShouldWaitForASimultaneousConnectionFromALowerNamedJavaNode() {
 		assertThat(this.slot.registerIncoming(new IncomingHandshake(LESSER.name()), SELF, TimeUnit.SECONDS.toNanos(1)))
 			.isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
 		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_JAVA, SELF)).isTrue();

@@ -76,7 +76,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void outgoingConnectionShouldBeKeptWhenTheRemoteNameSortsBeforeOurs() throws Exception {
+	void outgoingConnectionShouldWinASimultaneousConnectWhenOurNameSortsLast() throws Exception {
 		Dial dial = startDial(LESSER);
 		assertThat(this.table.registerIncoming(new IncomingHandshake(LESSER))).isEqualTo(HandshakeStatus.NOK);
 		assertThat(dial.isCancelled()).isFalse();
@@ -117,7 +117,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void incomingConnectionShouldBeKeptWhenTheRemoteNameSortsAfterOurs() throws Exception {
+	void incomingConnectionShouldWinASimultaneousConnectWhenOurNameSortsFirst() throws Exception {
 		Dial dial = startDial(GREATER);
 		IncomingHandshake incoming = new IncomingHandshake(GREATER);
 		assertThat(this.table.registerIncoming(incoming)).isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
@@ -148,7 +148,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void whenExpectedIncomingConnectionNeverArrivesShouldReportTheDialAsFailed() throws Exception {
+	void dialShouldFailWhenItYieldsToAConnectionThatNeverArrives() throws Exception {
 		Dial dial = startDial(GREATER);
 		this.table.yield(dial);
 		this.table.expire(dial, ConnectFailure.of("for the test"));
@@ -304,7 +304,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void onlyOneOfTwoCompetingNodesShouldGetTheLastAvailableLink() throws Exception {
+	void onlyOneOfTwoNodesShouldLinkWhenTheTableHasRoomForOne() throws Exception {
 		this.table.claim(link(LESSER), new IncomingHandshake(LESSER));
 		Dial dial = startDial(GREATER);
 		IncomingHandshake incoming = new IncomingHandshake(OTHER);
