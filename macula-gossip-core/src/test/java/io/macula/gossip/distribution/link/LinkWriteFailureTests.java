@@ -33,7 +33,7 @@ class LinkWriteFailureTests {
 	private volatile Runnable write;
 
 	@Test
-	void whenWriteFailsShouldStillDeliverReceivedFrames() {
+	void linkShouldStillDeliverIncomingFramesAfterAWriteFails() {
 		failAWrite();
 		this.arrived.complete(new ByteArrayInputStream(new byte[] { 0, 0, 0, 1, 7, 0, 0, 0, 1, 8 }));
 		assertThat(this.closed.join()).contains("the other node closed");
