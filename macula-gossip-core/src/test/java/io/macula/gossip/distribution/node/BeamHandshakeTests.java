@@ -50,7 +50,7 @@ class BeamHandshakeTests {
 	}
 
 	@Test
-	void nodesShouldLinkInEitherDirectionWhenOnlyTheSecondCookieMatches() throws Exception {
+	void erlangShouldLinkWithAJavaNodeWhoseSecondCookieMatches() throws Exception {
 		try (TestNode java = TestNode.start(this.epmdPort, JAVA,
 				(options) -> options.cookies(Cookie.of("other"), TestNode.COOKIE)); BeamNode beam = beam()) {
 			java.connect(BEAM);

@@ -105,7 +105,7 @@ class CallTests {
 	}
 
 	@Test
-	void whenCallbacksWaitForOtherCallsShouldNotDeadlock() throws Exception {
+	void responseCallbacksShouldNotDeadlockWhenTheyWaitForOtherCalls() throws Exception {
 		CountDownLatch allAreAnswered = new CountDownLatch(OPEN_CALLS / 2);
 		List<CompletableFuture<Term>> second = new ArrayList<>();
 		for (int i = 0; i < OPEN_CALLS / 2; i++) {

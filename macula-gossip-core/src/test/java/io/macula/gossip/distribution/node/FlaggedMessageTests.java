@@ -88,7 +88,7 @@ class FlaggedMessageTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, not of type PidTerm", "8, not of type AtomTerm", "1267650600228229401496703205376, is too large" })
-	void whenFlagsAreInvalidShouldCloseLinkWithReason(BigInteger flags, String expectedMessage) throws Exception {
+	void nodeShouldCloseTheLinkWhenAMessageHasInvalidFlags(BigInteger flags, String expectedMessage) throws Exception {
 		try (RawLink link = open(MemoryPeer.OTP_28_FLAGS)) {
 			link.write(ControlMessage.write(TupleTerm.of(IntegerTerm.of(37), IntegerTerm.of(flags), SENDER, REFERENCE),
 					Term.of(1)));
@@ -99,7 +99,7 @@ class FlaggedMessageTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true, 37", "false, 33" })
-	void responseShouldUseASendOperationThatTheCallingNodeSupports(boolean flagged, int operation) throws Exception {
+	void nodeShouldRespondInAFormatThatTheCallersOtpVersionSupports(boolean flagged, int operation) throws Exception {
 		try (RawLink link = open((flagged) ? MemoryPeer.OTP_28_FLAGS : MemoryPeer.OTP_25_FLAGS)) {
 			Term tag = ListTerm.withTail(List.of(AtomTerm.of("alias")), REFERENCE);
 			for (String name : new String[] { "here", "net_kernel" }) {

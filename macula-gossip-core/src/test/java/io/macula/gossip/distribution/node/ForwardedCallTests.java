@@ -82,7 +82,7 @@ class ForwardedCallTests {
 	 * link if it receives such a misdirected signal.
 	 */
 	@Test
-	void whenForwardedCallFailsShouldSendNoExitSignalToTheForwardingNode() throws Exception {
+	void forwardingNodeShouldReceiveNoExitSignalWhenTheForwardedCallFails() throws Exception {
 		this.forwarder.write(Frames.sendToName(PID, "failing", GenCall.message(PID, REFERENCE, Term.of(7))));
 		PidTerm other = new PidTerm(AtomTerm.of("between@127.0.0.1"), 1, 0, 77);
 		ReferenceTerm reference = new ReferenceTerm(other.node(), 77, List.of(1L, 2L, 3L));

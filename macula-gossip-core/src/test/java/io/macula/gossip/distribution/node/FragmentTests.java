@@ -306,7 +306,7 @@ class FragmentTests {
 	}
 
 	@Test
-	void nodeWithTheSmallestSizeLimitShouldDropAFragmentedMessage() throws Exception {
+	void receiverShouldDropAnOversizedMessageEvenAtTheMinimumSizeLimit() throws Exception {
 		DistributionLimits least = new DistributionLimits(64 * 1024, 100, 64 * 1024, MEGABYTE, MEGABYTE, 100, 4, 16,
 				1000, 10);
 		try (TestNode c = TestNode.start(this.epmdPort, "c@127.0.0.1", (options) -> options.limits(least))) {

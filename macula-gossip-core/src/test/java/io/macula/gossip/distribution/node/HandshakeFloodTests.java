@@ -134,7 +134,7 @@ class HandshakeFloodTests {
 	}
 
 	@Test
-	void whenNoThreadIsAvailableShouldReleaseHandshakePermit() throws Exception {
+	void nodeShouldAcceptConnectionsAgainAfterRunningOutOfThreads() throws Exception {
 		AtomicBoolean exhausted = new AtomicBoolean();
 		try (TestNode a = start((options) -> options.limits(LIMITS).links((links) -> links.useThreads((task) -> {
 			if (exhausted.get()) {

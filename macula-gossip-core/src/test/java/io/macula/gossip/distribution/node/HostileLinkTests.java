@@ -193,7 +193,7 @@ class HostileLinkTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void whenAddressIsGivenShouldConnectToItInsteadOfResolvingTheHostName() throws Exception {
+	void dialShouldUseTheGivenAddressInsteadOfResolvingTheHostName() throws Exception {
 		InetAddress checked = InetAddress.getByName("127.0.0.3");
 		try (ServerSocket resolvedServer = new ServerSocket(Loopback.freePort(), 50, InetAddress.getLoopbackAddress());
 				ServerSocket verifiedServer = new ServerSocket(resolvedServer.getLocalPort(), 50, checked);
@@ -239,7 +239,7 @@ class HostileLinkTests {
 	}
 
 	@Test
-	void shouldNotDialWithACookieThatIsOnlyForIncomingConnections() throws Exception {
+	void nodeShouldNotDialWithACookieReservedForIncomingConnections() throws Exception {
 		try (TestNode a = start((options) -> options
 			.cookies(new Cookies(List.of(Cookie.of("known")), List.of(Cookie.of("from-a-file")))));
 				WireScript script = new WireScript(this.epmdPort)) {

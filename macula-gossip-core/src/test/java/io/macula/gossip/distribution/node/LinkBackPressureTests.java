@@ -90,7 +90,7 @@ class LinkBackPressureTests {
 	}
 
 	@Test
-	void linkShouldCloseWhenUnreadRepliesFillTheSendQueue() throws Exception {
+	void linkShouldCloseWhenRepliesToAStalledCallerFillTheSendQueue() throws Exception {
 		try (TestNode a = start((options) -> options.limits(LIMITS)); RawLink link = open(a)) {
 			assertThat(a.next()).startsWith("up");
 			assertThatIOException().isThrownBy(() -> sendRequestsWithoutReading(link));

@@ -91,7 +91,7 @@ class LinkCapTests {
 	 * must connect from the address in their name.
 	 */
 	@Test
-	void nodeUsingThePublicCookieShouldBeRefusedWhenItsNameDoesNotMatchItsAddress() throws Exception {
+	void defaultCookieShouldNotAdmitANodeNamedAfterAnotherHost() throws Exception {
 		Cookies both = new Cookies(List.of(TestNode.COOKIE), List.of(Cookie.WELL_KNOWN));
 		try (TestNode a = TestNode.start(this.epmdPort, "a@127.0.0.1", (options) -> options.cookies(both));
 				TestNode guest = startPeer("guest@127.0.0.1", Cookie.WELL_KNOWN);

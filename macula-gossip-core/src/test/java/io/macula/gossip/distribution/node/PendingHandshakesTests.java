@@ -58,7 +58,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void busiestAddressShouldLoseAConnectionWhenAllPermitsAreTaken() {
+	void whenPermitsRunOutShouldEvictAHandshakeFromTheBusiestAddress() {
 		this.permits.tryAcquire(from("10.0.0.3"));
 		FakeSocket oldest = from("10.0.0.1");
 		this.permits.tryAcquire(oldest);
@@ -132,7 +132,7 @@ class PendingHandshakesTests {
 	}
 
 	@Test
-	void whenIpv6NetworkIsAtQuotaShouldEvictAnOldConnectionRatherThanANewOne() {
+	void ipv6NetworkThatExceedsItsQuotaShouldLoseItsOldestConnection() {
 		PendingHandshakes eight = new PendingHandshakes(8, this.now::get);
 		FakeSocket silent = from("2001:db8::2");
 		eight.tryAcquire(silent);

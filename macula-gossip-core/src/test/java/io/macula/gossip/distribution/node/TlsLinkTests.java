@@ -104,7 +104,7 @@ class TlsLinkTests {
 	}
 
 	@Test
-	void hostVerificationShouldAcceptCertificatesThatMatchTheirHosts() throws Exception {
+	void nodesWithCorrectCertificatesShouldLinkWhenHostVerificationIsOn() throws Exception {
 		try (TestNode a = tls(JAVA, "node", true); TestNode b = tls("b@localhost", "node", true)) {
 			a.connect("b@localhost");
 			assertThat(a.next()).isEqualTo("up b@localhost hidden");

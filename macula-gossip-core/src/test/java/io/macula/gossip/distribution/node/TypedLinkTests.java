@@ -61,7 +61,7 @@ class TypedLinkTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void messageShouldUseNegotiatedFormat(boolean typed) throws Exception {
+	void messageShouldIncludeTypeInformationOnlyIfTheReceiverSupportsIt(boolean typed) throws Exception {
 		try (RawLink link = link(typed)) {
 			assertThat(this.java.node().send(C, "there", PAYLOAD)).isTrue();
 			assertThat(message(link)).isEqualTo(expectedPayload(typed));
@@ -72,7 +72,7 @@ class TypedLinkTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void requestShouldUseNegotiatedFormat(boolean typed) throws Exception {
+	void requestShouldIncludeTypeInformationOnlyIfTheReceiverSupportsIt(boolean typed) throws Exception {
 		try (RawLink link = link(typed)) {
 			CompletableFuture<Term> answer = this.java.node().call(C, "there", PAYLOAD, LONG, (term) -> term);
 			assertThat(link.read().operation()).isEqualTo(Operation.MONITOR_P);
@@ -85,7 +85,7 @@ class TypedLinkTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void responseShouldUseNegotiatedFormat(boolean typed) throws Exception {
+	void responseShouldIncludeTypeInformationOnlyIfTheCallerSupportsIt(boolean typed) throws Exception {
 		try (RawLink link = link(typed)) {
 			PidTerm pid = new PidTerm(AtomTerm.of(C.value()), 1, 0, 77);
 			ReferenceTerm reference = new ReferenceTerm(pid.node(), 77, List.of(1L, 2L, 3L));

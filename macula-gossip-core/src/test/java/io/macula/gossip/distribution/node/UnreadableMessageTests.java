@@ -153,7 +153,7 @@ class UnreadableMessageTests {
 	}
 
 	@Test
-	void whenExitReasonIsUnreadableShouldKeepLink() throws Exception {
+	void linkShouldStayOpenWhenAnExitSignalHasAnUnreadableReason() throws Exception {
 		byte[] exit = ControlMessage.write(
 				TupleTerm.of(IntegerTerm.of(Operation.PAYLOAD_MONITOR_P_EXIT), SENDER, SENDER, REFERENCE), Term.of(7));
 		exit[exit.length - 2] = UNKNOWN_TAG;

@@ -90,7 +90,7 @@ class VisibleNodeTests {
 	}
 
 	@Test
-	void whenOneLinkClosesShouldKeepOtherLinks() throws Exception {
+	void disconnectingFromOneErlangNodeShouldLeaveTheOtherLinksOpen() throws Exception {
 		assertThat(evalWithTimeout(this.b, "global:sync()")).isEqualTo("ok");
 		this.java.node().disconnect(B, "for the test");
 		assertThat(this.java.next()).isEqualTo("down b@127.0.0.1: for the test");
