@@ -39,7 +39,7 @@ class HandlerFailuresTests {
 	}
 
 	@Test
-	void firstFailureInABurstShouldBeLoggedOnce(CapturedOutput output) {
+	void burstOfHandlerFailuresShouldLogTheFirstFailureOnlyOnce(CapturedOutput output) {
 		HandlerFailures failures = new HandlerFailures("broken");
 		for (int i = 0; i < 1000; i++) {
 			failures.add(NodeName.of("b@h"), new IllegalStateException("for the test " + i));

@@ -144,7 +144,7 @@ class MailboxTests {
 	}
 
 	@Test
-	void whenThreadsPostConcurrentlyShouldCountEveryDroppedMessage() throws Exception {
+	void mailboxShouldCountEveryDroppedMessageWhenSendersRunConcurrently() throws Exception {
 		Mailbox mailbox = mailbox(this.tasks::add);
 		List<Thread> senders = new ArrayList<>();
 		for (int i = 0; i < 4; i++) {
