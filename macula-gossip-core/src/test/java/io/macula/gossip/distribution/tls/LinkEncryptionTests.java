@@ -17,7 +17,7 @@ class LinkEncryptionTests {
 	private final LinkEncryption encryption = new LinkEncryption(List.of(Cookie.of("hush")), false);
 
 	@Test
-	void whenThreadIsInterruptedShouldStillPassTlsSelfCheck() {
+	void tlsSelfCheckShouldPassOnAnInterruptedThread() {
 		Thread.currentThread().interrupt();
 		this.encryption.prepare();
 		assertThat(Thread.interrupted()).isTrue();
