@@ -28,7 +28,7 @@ class AtomTermTests {
 	}
 
 	@Test
-	void whenNameHasHalfASurrogatePairShouldRefuseIt() {
+	void atomNameWithAnUnpairedSurrogateShouldBeRejected() {
 		assertThatIllegalArgumentException().isThrownBy(() -> AtomTerm.of("a\uD83D"))
 			.withMessageContaining("surrogate");
 		assertThatIllegalArgumentException().isThrownBy(() -> AtomTerm.of("\uDE00a"));

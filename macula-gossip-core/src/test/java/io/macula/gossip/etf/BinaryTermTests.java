@@ -47,7 +47,7 @@ class BinaryTermTests {
 	}
 
 	@Test
-	void whenBytesAreUtf8ShouldReturnText() {
+	void textShouldSurviveARoundTripThroughAUtf8Binary() {
 		BinaryTerm term = BinaryTerm.ofUtf8("grüße");
 		assertThat(term.bytes()).isEqualTo("grüße".getBytes(StandardCharsets.UTF_8));
 		assertThat(term.length()).isEqualTo(7);

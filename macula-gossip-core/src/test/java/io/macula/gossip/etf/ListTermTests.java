@@ -19,14 +19,14 @@ class ListTermTests {
 	private static final Term THREE = IntegerTerm.of(3);
 
 	@Test
-	void whenThereAreNoElementsShouldReturnEmptyList() {
+	void listWithoutElementsShouldBeTheSharedEmptyInstance() {
 		assertThat(ListTerm.of()).isSameAs(ListTerm.EMPTY);
 		assertThat(ListTerm.EMPTY.elements()).isEmpty();
 		assertThat(ListTerm.EMPTY.isProper()).isTrue();
 	}
 
 	@Test
-	void withTailShouldConcatenateTheListsWhenTheTailIsAList() {
+	void usingAListAsTheTailShouldConcatenateBothLists() {
 		assertThat(ListTerm.withTail(List.of(ONE), ListTerm.of(TWO, THREE))).isEqualTo(ListTerm.of(ONE, TWO, THREE));
 		assertThat(ListTerm.withTail(List.of(ONE), ListTerm.EMPTY)).isEqualTo(ListTerm.of(ONE));
 		assertThat(ListTerm.withTail(List.of(ONE), ListTerm.withTail(List.of(TWO), THREE)))

@@ -81,7 +81,7 @@ class MapTermTests {
 	}
 
 	@Test
-	void whenTwoKeysAreEqualShouldRefuseThem() {
+	void mapWithDuplicateKeysShouldBeRejected() {
 		Map<Term, Term> pairs = new IdentityHashMap<>();
 		for (String name : List.of("a", "b", "a")) {
 			pairs.put(new AtomTerm(name), ONE);

@@ -47,7 +47,7 @@ class TermDecoderLimitsTests {
 	}
 
 	@Test
-	void listsNestedInTailPositionShouldNotCountTowardsTheDepthLimit() throws MalformedTermException {
+	void decoderShouldNotCountChainedListTailsTowardsTheDepthLimit() throws MalformedTermException {
 		TermDecoder decoder = new TermDecoder(new TermLimits(1, 100_000, 1_000_000));
 		ListTerm term = (ListTerm) decoder.decode(HEX.parseHex("83" + "6c0000000161ff".repeat(30_000) + "6a"));
 		assertThat(term.elements()).hasSize(30_000);
@@ -89,7 +89,7 @@ class TermDecoderLimitsTests {
 	}
 
 	@Test
-	void whenNestedTuplesEachDeclareAHugeSizeShouldAllocateBoundedMemory() throws MalformedTermException {
+	void decoderShouldAllocateBoundedMemoryWhenNestedTuplesDeclareHugeSizes() throws MalformedTermException {
 		TermDecoder decoder = new TermDecoder(GENEROUS);
 		ByteBuffer bytes = ByteBuffer.allocate(1_000_000).put((byte) Tag.VERSION);
 		while (bytes.remaining() > 5) {

@@ -92,7 +92,7 @@ class TermEncoderTests {
 	}
 
 	@Test
-	void whenTermIsLargeShouldGrowBuffer() throws MalformedTermException {
+	void encoderShouldGrowItsBufferToFitALargeTerm() throws MalformedTermException {
 		Term term = TupleTerm.of(BinaryTerm.of(new byte[100_000]), BinaryTerm.of(new byte[700]));
 		assertThat(new TermDecoder().decode(TermEncoder.encode(term))).isEqualTo(term);
 	}

@@ -34,7 +34,7 @@ class TermOrderTests {
 	}
 
 	@Test
-	void sortingShouldPutEveryPairOfTermsInOrder() {
+	void termInASortedListShouldNeverBeGreaterThanALaterTerm() {
 		List<Term> terms = terms(600);
 		terms.sort(ORDER);
 		for (int first = 0; first < terms.size(); first++) {
