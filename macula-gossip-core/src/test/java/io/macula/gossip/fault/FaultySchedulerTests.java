@@ -97,7 +97,7 @@ class FaultySchedulerTests {
 	}
 
 	@Test
-	void singleNodeShouldRescheduleATaskThatTheSchedulerLost() {
+	void nodeShouldRecoverWhenTheSchedulerLosesItsFirstTask() {
 		this.fault = (task, time) -> (this.scheduled.incrementAndGet() == 1) ? scheduleNormally(() -> {
 		}, time) : scheduleNormally(task, time);
 		GossipClusterService node = node();

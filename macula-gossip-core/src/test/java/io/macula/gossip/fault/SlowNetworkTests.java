@@ -57,7 +57,7 @@ class SlowNetworkTests {
 	private final AtomicLong received = new AtomicLong();
 
 	@Test
-	void nodesShouldStayUpWithoutAnnouncementsWhileTheirLinkIsSaturated() throws Exception {
+	void trafficOnASaturatedLinkShouldKeepNodesUpWithoutAnnouncements() throws Exception {
 		try (TestCluster clusterOfA = new TestCluster();
 				TestCluster clusterOfB = new TestCluster();
 				WireScript epmdOfA = new WireScript(clusterOfA.epmdPort());
