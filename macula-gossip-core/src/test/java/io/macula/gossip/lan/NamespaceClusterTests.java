@@ -56,7 +56,7 @@ class NamespaceClusterTests extends NamespaceFixture {
 	}
 
 	@Test
-	void hostThatStopsReceivingPacketsFromANodeShouldReportThatNodeDown() {
+	void nodeShouldBeReportedDownWhenPacketsAreBlockedInOneDirection() {
 		awaitNormalDetectionTimes();
 		List<JvmPeer> blockedSender = this.hosts.subList(0, 1);
 		List<JvmPeer> blockedReceiver = this.hosts.subList(1, 2);

@@ -71,7 +71,7 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	}
 
 	@Test
-	void whenHostGainsASecondAddressShouldNotChangeMembership() {
+	void addingASecondAddressToAHostShouldNotChangeMembership() {
 		try (JvmPeer one = this.lan.start(1, "cluster=named", "name=one@10.77.0.1", "port=15894");
 				JvmPeer two = this.lan.start(2, "cluster=named", "name=two@10.77.0.2", "port=15894")) {
 			ClusterView named = new ClusterView("named", List.of(one, two));
@@ -85,7 +85,7 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 	}
 
 	@Test
-	void whenInterfaceIsBrieflyDownOrRecreatedShouldCauseNoDownEvent() {
+	void nodesShouldStayUpWhenAnInterfaceIsBrieflyDownOrRecreated() {
 		// Recreate the interface of host 4 before taking host 3 offline. Recreating is
 		// slow on a busy machine and would prolong the outage of host 3.
 		this.lan.run("replug", 4);

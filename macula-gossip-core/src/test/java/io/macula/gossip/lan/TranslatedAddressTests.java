@@ -54,7 +54,7 @@ class TranslatedAddressTests {
 	}
 
 	@Test
-	void errorShouldSuggestSettingAdvertisedHostWhenAContainerAnnouncesItsInternalAddress() {
+	void errorShouldSuggestTheAdvertisedHostPropertyWhenAContainersAddressIsUnreachable() {
 		this.lan.run("container", 1, 4, "udp:45892:45892", "tcp:9100:9100");
 		this.lan.run("container", 2, 5, "udp:45892:45892", "tcp:9100:9100");
 		JvmPeer a = this.lan.start(4, "secret=hush", "link-port=9100", "peers=10.77.0.2");
