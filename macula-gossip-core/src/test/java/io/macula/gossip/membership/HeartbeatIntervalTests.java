@@ -101,7 +101,7 @@ class HeartbeatIntervalTests {
 	}
 
 	@Test
-	void nodeShouldNotBeReportedAsSlowIfItAnnouncesWithinTheConfiguredTimeout() {
+	void nodeShouldNotCountAsSlowWhenItsAnnouncementsArriveBeforeTheTimeout() {
 		List<String> tolerantEffects = new ArrayList<>();
 		Membership tolerant = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL,

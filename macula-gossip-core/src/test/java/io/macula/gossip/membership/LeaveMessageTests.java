@@ -51,7 +51,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void openClusterShouldRejectALeaveMessageFromAnotherHostThatUsesTheSameNodeName() {
+	void openClusterShouldRejectALeaveMessageFromAnImpersonatingHost() {
 		Membership open = new Membership(SETTINGS.withSourceQuota(), new Random(1),
 				(effect) -> this.effects.add(MembershipTests.describe(effect)), 0);
 		InetSocketAddress otherSource = new InetSocketAddress(OTHER_ADDRESS, PORT);
@@ -201,7 +201,7 @@ class LeaveMessageTests {
 	}
 
 	@Test
-	void leaveMessageFromAPreviousAddressShouldBeAcceptedOnlyShortlyAfterTheAddressChanges() {
+	void leaveMessageFromANodesOldAddressShouldBeAcceptedOnlyBriefly() {
 		InetSocketAddress otherSource = new InetSocketAddress(OTHER_ADDRESS, PORT);
 		receiveAnnouncement(A, 0);
 		this.membership.announcementReceived(A, otherSource, 0, nanos(1000));

@@ -136,7 +136,7 @@ class LinkLivenessTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void linkedNodeThatNeverAnnouncesItselfShouldBeProbedOnlyIfItIsAJavaNode(boolean sendsMetadata) {
+	void onlyJavaNodesShouldBeProbedWhenLinkedNodesSendNoAnnouncements(boolean sendsMetadata) {
 		this.membership.linkUp(A, ADDRESS, sendsMetadata, false, 0);
 		this.membership.metadataReceived(A, PublishedMetadata.NONE, 0);
 		tickThrough(0, 600_000);
@@ -159,7 +159,7 @@ class LinkLivenessTests {
 	}
 
 	@Test
-	void announcementsFromAnotherAddressShouldNotStartFailureDetectionForALinkedNode() throws Exception {
+	void linkedNodeShouldNotBeProbedWhenAnnouncementsFromAnotherAddressStop() throws Exception {
 		InetSocketAddress otherSource = new InetSocketAddress(InetAddress.getByName("10.0.0.66"), 45892);
 		this.membership.announcementReceived(A, otherSource, 0, 0);
 		this.membership.linkUp(A, ADDRESS, false, false, nanos(10));

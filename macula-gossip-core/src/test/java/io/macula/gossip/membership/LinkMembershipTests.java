@@ -279,7 +279,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void timeoutForRemovingANodeShouldStartWhenTheNodeGoesDown() {
+	void forgetTimeoutShouldStartWhenTheNodeGoesDown() {
 		linkUp(0);
 		for (long now = 0; now <= 60_000; now += 500) {
 			this.membership.tick(nanos(now));
@@ -318,7 +318,7 @@ class LinkMembershipTests {
 	}
 
 	@Test
-	void announcementsFromAnotherAddressShouldNotPreventSuspicionOfALinkedNode() throws Exception {
+	void silentNodeShouldBeSuspectedEvenIfAnotherAddressAnnouncesItsName() throws Exception {
 		linkUp(0);
 		receiveAnnouncement(0);
 		InetAddress otherAddress = InetAddress.getByName("10.0.0.66");

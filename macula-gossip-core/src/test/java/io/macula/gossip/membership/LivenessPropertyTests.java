@@ -86,7 +86,7 @@ class LivenessPropertyTests {
 	}
 
 	@Property(tries = 300)
-	void unlinkedNodeThatAnnouncesItselfShouldBeRedialledDespiteEarlierFailures(
+	void earlierDialFailuresShouldNotPreventRedialsToANodeThatKeepsAnnouncing(
 			@ForAll("histories") List<Step> history) {
 		Run run = new Run(ConnectionMode.DISTRIBUTION, history);
 		run.failAllDials();

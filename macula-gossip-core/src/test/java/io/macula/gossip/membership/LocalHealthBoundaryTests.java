@@ -33,7 +33,7 @@ class LocalHealthBoundaryTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void longProcessPauseShouldPostponeFailureDetectionWhicheverThreadResumesFirst(boolean announcementsOnly) {
+	void longPauseShouldPostponeFailureDetectionWhetherTimerOrReceiverResumesFirst(boolean announcementsOnly) {
 		long now = START + 2 * INTERVAL + 1;
 		LocalHealth tickFirst = new LocalHealth(INTERVAL, announcementsOnly, START);
 		tickFirst.ticked(now, now);

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MemberEntryTests {
 
 	@Test
-	void concurrentSnapshotShouldNotShowANodeAsUpBeforeItsUpEventIsPublished() throws Exception {
+	void snapshotShouldNotShowANodeAsUpWhileItsUpEventIsPending() throws Exception {
 		MemberEntry entry = new MemberEntry(NodeName.of("a@127.0.0.1"), InetAddress.getByName("127.0.0.1"),
 				new Source(), 0);
 		AtomicBoolean ended = new AtomicBoolean();

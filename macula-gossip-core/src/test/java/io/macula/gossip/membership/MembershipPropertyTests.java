@@ -78,7 +78,7 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void membershipShouldActOnlyAfterAnInputThatJustifiesTheAction(@ForAll("histories") List<Step> history,
+	void everyEventDialAndProbeShouldHaveAValidCause(@ForAll("histories") List<Step> history,
 			@ForAll ConnectionMode mode) {
 		Run run = new Run(history, mode, false);
 		boolean links = mode == ConnectionMode.DISTRIBUTION;
@@ -222,7 +222,7 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void sameInputsShouldProduceSameEffects(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
+	void membershipShouldBehaveDeterministicallyForTheSameInputs(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
 		assertThat(new Run(history, mode, true).effectsOf).isEqualTo(new Run(history, mode, true).effectsOf);
 	}
 

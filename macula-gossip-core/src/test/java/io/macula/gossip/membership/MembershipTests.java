@@ -162,7 +162,7 @@ class MembershipTests {
 	}
 
 	@Test
-	void recoveredNodeShouldNotBeEvictedWhenItsAddressExceedsTheNodeQuota() {
+	void perAddressQuotaShouldNotEvictANodeThatCameBackUp() {
 		Membership open = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 100)
 					.withSourceQuota(),

@@ -40,7 +40,7 @@ class MembershipTimingTests {
 			0);
 
 	@Test
-	void whenLinkIsLostShouldRedialExactlyAtTheScheduledTime() {
+	void redialOfALostLinkShouldStartExactlyAtItsDeadline() {
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 0);
 		this.membership.linkDown(A, "it closed", 5);
 		this.membership.tick(6);
@@ -137,7 +137,7 @@ class MembershipTimingTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void nextDeadlineShouldBeInTheFutureAfterEachTick(ConnectionMode mode) {
+	void timerTickShouldAlwaysScheduleTheNextTickInTheFuture(ConnectionMode mode) {
 		Membership other = new Membership(new MembershipSettings(mode, INTERVAL, LIMITS, 10), new Random(1),
 				this.effects::add, 0);
 		NodeName failed = NodeName.of("failed@host");
@@ -183,7 +183,7 @@ class MembershipTimingTests {
 	}
 
 	@Test
-	void lastHeardAtShouldReturnTheConnectionTimeForANodeThatNeverAnnouncedItself() {
+	void connectionTimeShouldCountAsLastContactWhenANodeNeverAnnounces() {
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 7);
 		assertThat(this.membership.view().members()).singleElement()
 			.satisfies((member) -> assertThat(member.lastHeardAt()).isEqualTo(7));
@@ -225,7 +225,7 @@ class MembershipTimingTests {
 	}
 
 	@Test
-	void whenUnlinkedNodeStaysSilentUntilTheForgetTimeoutShouldRemoveIt() {
+	void unlinkedNodeShouldBeRemovedWhenTheForgetTimeoutExpires() {
 		receiveAnnouncement(3);
 		this.membership.connectFailed(A, "refused", 4);
 		this.membership.tick(3 + LIMITS.forgetAfter().toNanos() - 1);

@@ -65,14 +65,14 @@ class OverloadTests {
 	}
 
 	@Test
-	void whenNodeIsMarkedDownDuringAnOverloadShouldMentionTheOverloadInTheCause() {
+	void reasonForMarkingANodeDownShouldMentionALocalOverload() {
 		receiveAnnouncement(A);
 		runOverloadedUntil(20_000);
 		assertThat(this.membership.view().member(A).downCause()).contains("19800 ms", "datagrams arrived faster");
 	}
 
 	@Test
-	void overloadShouldPostponeTheNextDeadlineByTheDurationOfTheOverload() {
+	void failureDetectionShouldBePostponedForAsLongAsTheOverloadLasted() {
 		receiveAnnouncement(A);
 		runOverloadedUntil(3000);
 		runNormallyUntil(6000);

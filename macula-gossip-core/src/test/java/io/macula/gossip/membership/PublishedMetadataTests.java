@@ -80,7 +80,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void newLinksShouldNotExtendTheWaitForMetadataBeyondFiveSeconds() {
+	void probeForMissingMetadataShouldBePostponedByAtMostFiveSeconds() {
 		Membership many = membership(INTERVAL, 100);
 		many.linkUp(A, ADDRESS, true, false, 0);
 		for (int now = 0; now < 10_000; now += 100) {
@@ -100,7 +100,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void metadataFromOneNodeShouldExtendTheWaitForMetadataFromOtherNodes() {
+	void probeForMissingMetadataShouldBePostponedWhenAnotherNodesMetadataArrives() {
 		Membership three = membership(INTERVAL, 3);
 		NodeName other = NodeName.of("b@host");
 		three.linkUp(A, ADDRESS, true, false, 0);
@@ -114,7 +114,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void nodeWhoseMetadataIsLateShouldBeProbedEvenIfTheNodeKeepsAnnouncing() {
+	void announcementsShouldNotPostponeTheProbeForMissingMetadata() {
 		linkUp(0);
 		for (long now = 100; now <= 500; now += 100) {
 			this.membership.announcementReceived(A, new InetSocketAddress(ADDRESS, 45892), 0, nanos(now));

@@ -112,7 +112,7 @@ class ReconnectTests {
 	}
 
 	@Test
-	void whenNodeRestartsWithNoDialInProgressShouldReplyToItsAnnouncement() {
+	void announcementFromARestartedNodeShouldGetAReply() {
 		assertThat(receiveAnnouncement(RESTARTED_SOURCE, LOST_AT + 400)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 	}
 
@@ -124,7 +124,7 @@ class ReconnectTests {
 	}
 
 	@Test
-	void whenNodeRestartsQuicklyShouldReplyOnlyToTheFirstAnnouncementOfTheNewProcess() {
+	void onlyTheFirstAnnouncementAfterAQuickRestartShouldGetAReply() {
 		assertThat(receiveAnnouncement(OLD_SOURCE, LOST_AT + 1))
 			.as("a late announcement from the old process does not count as a restart")
 			.isEqualTo(AnnouncementOutcome.KNOWN);
@@ -135,7 +135,7 @@ class ReconnectTests {
 	}
 
 	@Test
-	void announcementFromTheOldPortShouldNotCountAsARestartWhenTheLinkHasJustClosed() {
+	void lateAnnouncementFromADisconnectedProcessShouldNotCountAsARestart() {
 		assertThat(receiveAnnouncement(OLD_SOURCE, LOST_AT + 749)).isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(receiveAnnouncement(OLD_SOURCE, LOST_AT + 750)).isEqualTo(AnnouncementOutcome.NEWCOMER);
 	}

@@ -36,7 +36,7 @@ class RedialTests {
 	private long now;
 
 	@Test
-	void nodeShouldBeRedialledImmediatelyWhenItsLinkClosesAfterBeingOpenForOneSecond() {
+	void nodeShouldBeRedialledImmediatelyWhenAStableLinkCloses() {
 		for (int reset = 0; reset < 3; reset++) {
 			link(true, 1000);
 			this.membership.linkDown(A, "reset", this.now);

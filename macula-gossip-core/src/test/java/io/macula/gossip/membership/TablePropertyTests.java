@@ -27,7 +27,7 @@ class TablePropertyTests {
 	private static final int NODES = 8;
 
 	@Property(tries = 300)
-	void nodeTableAndRecentLeavesShouldNeverExceedTheirSizeLimits(@ForAll("names") List<Datagram> datagrams) {
+	void trackedNodesAndRememberedLeaveMessagesShouldStayWithinTheirLimits(@ForAll("names") List<Datagram> datagrams) {
 		NodeTable table = new NodeTable(MAX_NODES, 2);
 		RecentLeaves recentLeaves = new RecentLeaves(2, 1000);
 		long now = 0;
