@@ -29,7 +29,7 @@ class MessageSizeTests {
 	 * message without notifying the sender.
 	 */
 	@Test
-	void whenMessageHasMoreValuesThanTheReceiverAcceptsShouldRefuseToWriteIt() throws Exception {
+	void codecShouldRefuseToWriteAMessageWithTooManyValues() throws Exception {
 		List<Integer> largestAllowed = Collections.nCopies(TypedWriter.MAX_VALUES - 2, 1);
 		Term call = TupleTerm.of(AtomTerm.of("$gen_call"), ListTerm.EMPTY, this.codec.write(largestAllowed, true));
 		assertThat(new TermDecoder(TermLimits.DEFAULTS).decode(TermEncoder.encode(call))).isEqualTo(call);
