@@ -124,7 +124,7 @@ class GroupChannelTests {
 	}
 
 	@Test
-	void shouldNotSendOrReceiveOnInterfaceBeforeActivation() throws Exception {
+	void channelShouldNotUseAnInterfaceUntilItIsActivated() throws Exception {
 		try (GroupChannel sender = open();
 				GroupChannel channel = GroupChannel.open(this.group, 0, Loopback.INTERFACES)) {
 			assertThat(channel.poll().interfaces()).hasSize(1);

@@ -68,7 +68,7 @@ class InterfaceChannelsTests {
 	}
 
 	@Test
-	void shouldNotUseInterfaceBeforeActivation() {
+	void preparedInterfaceShouldNotBeUsedUntilItIsActivated() {
 		InterfaceBindings wanted = new InterfaceBindings(List.of(this.loopback), List.of());
 		assertThat(this.channels.prepare(wanted, this.now).interfaces()).containsExactly(this.loopback);
 		assertThat(this.channels.inUse()).isEmpty();
@@ -96,7 +96,7 @@ class InterfaceChannelsTests {
 	}
 
 	@Test
-	void whenFailingInterfaceDisappearsAndReturnsShouldRetryOpeningItWithoutBackOff() {
+	void failedInterfaceShouldBeRetriedImmediatelyWhenItReappears() {
 		this.broken = true;
 		prepareAndActivate(this.loopback);
 		this.channels.prepare(NO_INTERFACES, this.now);

@@ -55,7 +55,7 @@ class InterfaceChoiceTests {
 	}
 
 	@Test
-	void configuredNameShouldNotMatchAnInterfaceWhoseNameOnlyStartsTheSame() {
+	void configuringEth1ShouldNotSelectEth10() {
 		assertThat(rules(List.of(adapter("eth10", "eth10", "10.0.0.1")), List.of()).configured(List.of("eth1"))
 			.interfaces()).isEmpty();
 	}

@@ -179,7 +179,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void whenRouteUsesLinkLocalAddressShouldChooseTheRoutableAddressOfTheSameInterface() {
+	void routableAddressShouldBeChosenEvenIfTheRouteUsesALinkLocalAddress() {
 		LocalInterface eth0 = lan("eth0", false, false, true, "fe80::1", "fd00::1");
 		InterfaceBindings bindings = rules(address("ff15::251"), List.of(LO, eth0), List.of(), null)
 			.automatic(address("fe80::1"), true);
@@ -187,7 +187,7 @@ class InterfaceRulesTests {
 	}
 
 	@Test
-	void whenGroupIsIpv4AndLanIsIpv6OnlyShouldNotFallBackToLoopback() {
+	void ipv4GroupShouldNotFallBackToLoopbackOnAnIpv6OnlyLan() {
 		LocalInterface ipv6 = lan("eth0", false, false, true, "fd00::1");
 		InterfaceBindings bindings = rules(GROUP, List.of(LO, ipv6), List.of(), null).automatic(null, true);
 		assertThat(bindings.interfaces()).isEmpty();
