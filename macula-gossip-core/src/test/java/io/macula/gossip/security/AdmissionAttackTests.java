@@ -134,12 +134,12 @@ class AdmissionAttackTests {
 	}
 
 	@Test
-	void replayedAnnouncementShouldCauseADialWhenTheVictimDialsEveryAnnouncedNode() throws Exception {
+	void replayedAnnouncementShouldTriggerADialIfUnverifiedNodesMayBeDialled() throws Exception {
 		replay(ConnectTo.ANNOUNCED, true);
 	}
 
 	@Test
-	void dialShouldUseOnlyTheOldCookieWhenTheChallengeWasAnsweredWithThatCookie() throws Exception {
+	void dialShouldUseOnlyTheCookieThatSignedTheChallengeResponse() throws Exception {
 		victimRotatingItsCookie().start();
 		try (ServerSocket server = this.script.listenAs("evil"); DatagramChannel evil = Loopback.openSender()) {
 			ChallengeFormat old = new ChallengeFormat(List.of(ChallengeFormat.key("", "old")));

@@ -64,14 +64,14 @@ class ErlangCookieFileTests {
 	}
 
 	@Test
-	void whenRemoteNodeRefusesTheDefaultCookieShouldNotRetryWithTheCookieFromTheFile() throws Exception {
+	void refusedDialShouldNotBeRetriedWithTheErlangCookieFile() throws Exception {
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			assertDialsUseOnlyTheOpenClusterCookie(server);
 		}
 	}
 
 	@Test
-	void redialShouldNotUseTheCookieFromTheFileEvenIfThePreviousLinkUsedThatCookie() throws Exception {
+	void redialShouldNotUseTheCookieFileEvenIfThePreviousLinkDid() throws Exception {
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			this.script.link(this.script.portOf("victim"), EVIL, "from-file").close();
 			assertDialsUseOnlyTheOpenClusterCookie(server);

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class TrustTests {
 
 	@Test
-	void whenClusterIsOpenShouldTrustRemoteNodesOnlyIfTrustOpenClusterIsSet() {
+	void openClusterShouldTrustOtherMachinesOnlyWhenConfiguredToDoSo() {
 		try (HostLan lan = new HostLan(2)) {
 			JvmPeer local = lan.start(1, "cookie=");
 			JvmPeer neighbour = lan.start(1, "cookie=");
