@@ -43,7 +43,7 @@ class DistinctClustersTests {
 	}
 
 	@Test
-	void clustersOnTheSameGroupAndPortShouldBeRejectedWhenBothAcceptTheSameSecret() {
+	void checkShouldFailWhenClustersShareAGroupPortAndSecret() {
 		add("first", (builder) -> builder.secret("old"));
 		add("second", (builder) -> builder.cluster("audit").secret("new").acceptedSecrets(List.of("old")));
 		// The clusters conflict because both accept the cookie that is derived from the

@@ -73,7 +73,7 @@ class GossipClusterBuilderTests {
 	}
 
 	@Test
-	void buildShouldThrowWhenAScopedIpv6GroupIsCombinedWithTheInterfacesSetting() {
+	void buildShouldThrowWhenBothAnIpv6ScopeAndInterfacesAreConfigured() {
 		assertRefused((builder) -> builder.addr("ff02::251%eth0").interfaces(List.of("eth1")), "interfaces: ", "[eth1]",
 				"ff02::251%eth0");
 	}
@@ -131,7 +131,7 @@ class GossipClusterBuilderTests {
 	}
 
 	@Test
-	void acceptedSecretsShouldRequireAPrimarySecretOrALinkCookie() {
+	void buildShouldThrowWhenAcceptedSecretsAreSetWithoutASecretOrCookie() {
 		UnaryOperator<GossipClusterBuilder> withoutSecret = (builder) -> builder.acceptedSecrets(List.of("new"));
 		UnaryOperator<GossipClusterBuilder> cookie = (builder) -> withoutSecret.apply(builder)
 			.links((links) -> links.setCookie("cookie"));
