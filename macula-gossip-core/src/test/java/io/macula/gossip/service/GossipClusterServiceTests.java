@@ -206,7 +206,7 @@ class GossipClusterServiceTests {
 	}
 
 	@Test
-	void defaultNodeNameShouldContainTheApplicationNameAndProcessIdAndAddress() {
+	void defaultNodeNameShouldCombineApplicationNameProcessIdAndAddress() {
 		GossipClusterService named = this.cluster.node("ignored@h",
 				(builder) -> builder.nodeName(null).applicationName("orders"));
 		named.start();
