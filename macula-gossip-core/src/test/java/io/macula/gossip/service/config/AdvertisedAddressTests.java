@@ -44,7 +44,7 @@ class AdvertisedAddressTests {
 	}
 
 	@Test
-	void advertisedPortShouldRequireAFixedLinkPort() {
+	void advertisedPortShouldBeRejectedWhenTheLinkPortIsNotSet() {
 		LinkSettings links = new LinkSettings();
 		links.setAdvertisedPort(31001);
 		assertThatExceptionOfType(GossipConfigurationException.class).isThrownBy(links::check)

@@ -56,7 +56,7 @@ class CookieChoiceTests {
 	}
 
 	@Test
-	void whenNoCookieOrSecretIsSetShouldAcceptTheDefaultCookieAndTheCookieFile() {
+	void openClusterShouldAcceptBothTheDefaultCookieAndTheCookieFile() {
 		CookieChoice choice = choose(null, List.of(), List.of(), Map.of());
 		assertThat(choice.cookies().proven()).containsExactly(Cookie.of("macula"));
 		assertThat(choice.cookies().acceptedOnly()).containsExactly(Cookie.of("from-file"));
@@ -107,7 +107,7 @@ class CookieChoiceTests {
 	}
 
 	@Test
-	void whenHomeHasNoCookieFileShouldReadItFromTheConfigurationDirectory() throws Exception {
+	void cookieFileLookUpShouldFallBackToTheXdgConfigDirectory() throws Exception {
 		Files.deleteIfExists(this.home.resolve(".erlang.cookie"));
 		Path elsewhere = this.home.resolve("elsewhere");
 		Files.writeString(Files.createDirectories(this.home.resolve(".config/erlang")).resolve(".erlang.cookie"),
