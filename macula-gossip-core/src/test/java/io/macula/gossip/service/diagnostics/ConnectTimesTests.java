@@ -73,7 +73,7 @@ class ConnectTimesTests {
 	}
 
 	@Test
-	void whenPendingAttemptsExceedTheLimitShouldNotMeasureTheExtraAttempts() {
+	void statisticsShouldTrackALimitedNumberOfConcurrentLinkAttempts() {
 		for (int i = 0; i <= MAX; i++) {
 			this.times.begin(NodeName.of("node-" + i + "@10.0.0.9"));
 		}

@@ -52,7 +52,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void whenOwnAnnouncementsStopLoopingBackShouldNameAProcessPauseAsALikelyCause() {
+	void diagnosisShouldSuspectAPausedProcessWhenMulticastLoopbackStops() {
 		this.diagnosis.ownReceived(ETH0, seconds(1));
 		this.diagnosis.ticked(seconds(9));
 		assertThat(this.diagnosis.problems(seconds(9))).satisfiesExactly(
@@ -92,7 +92,7 @@ class DiagnosisTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "127.0.0.1, true", "10.0.0.9, false" })
-	void nodeNameShouldCountAsTakenOnlyIfTheConflictingAnnouncementComesFromThisHost(String from, boolean taken) {
+	void onlyAnnouncementsFromThisHostShouldMarkTheNodeNameAsTaken(String from, boolean taken) {
 		this.diagnosis.registration().unregistered("the name is taken", true, System.nanoTime() - seconds(60));
 		this.diagnosis.received(AnnouncementResult.CONFLICT, null, new InetSocketAddress(from, 5), Origin.OTHER);
 		assertThat(this.diagnosis.registration().isNameTaken(System.nanoTime())).isEqualTo(taken);

@@ -51,13 +51,13 @@ class ExplanationTests {
 	}
 
 	@Test
-	void whenOwnAnnouncementsDoNotLoopBackShouldSaySo() {
+	void explanationShouldMentionThatOwnAnnouncementsDoNotLoopBack() {
 		this.ownReceivedAt = null;
 		assertThat(explain(NEAR)).singleElement().asString().contains("do not loop back");
 	}
 
 	@Test
-	void whenThereIsALocalProblemShouldReportOnlyThatProblem() {
+	void explanationShouldOmitOtherCausesWhenTheLocalNodeHasAProblem() {
 		this.problems = List.of("The cable is cut.");
 		assertThat(explain(NEAR)).containsExactly("The cable is cut.");
 	}
@@ -113,7 +113,7 @@ class ExplanationTests {
 	}
 
 	@Test
-	void whenNodeIsTheLocalNodeShouldSaySo() {
+	void explanationShouldRecognizeTheNameOfTheLocalNode() {
 		assertThat(explain(SELF)).containsExactly("It is this node itself.");
 	}
 

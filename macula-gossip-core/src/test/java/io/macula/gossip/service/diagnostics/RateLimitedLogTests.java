@@ -35,7 +35,7 @@ class RateLimitedLogTests {
 	}
 
 	@Test
-	void deferredMessageShouldBeLoggedOnlyByTheFirstFlush() {
+	void flushShouldLogEachDeferredMessageExactlyOnce() {
 		this.log.defer(RateLimitedLog.Kind.FORGED, () -> "forged");
 		IllegalStateException failure = new IllegalStateException();
 		this.log.defer("failed", failure);
