@@ -189,7 +189,7 @@ class EventDispatcherTests {
 	}
 
 	@Test
-	void whenListenerAwaitsDeliveryShouldNotDeadlock() {
+	void awaitDeliveryShouldNotDeadlockWhenCalledFromAListener() {
 		List<Boolean> results = new CopyOnWriteArrayList<>();
 		EventDispatcher[] dispatcher = new EventDispatcher[1];
 		dispatcher[0] = dispatcher(10, List.of((event) -> results.add(dispatcher[0].awaitDelivery(LONG))));

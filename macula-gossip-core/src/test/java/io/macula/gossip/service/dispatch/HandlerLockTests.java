@@ -20,7 +20,7 @@ class HandlerLockTests {
 	private final AtomicInteger stuck = new AtomicInteger();
 
 	@Test
-	void stuckLockHolderShouldDelayOnlyTheFirstThreadThatRequestsTheLock() {
+	void onlyTheFirstCallerShouldWaitWhenTheLockHolderIsStuck() {
 		HandlerLock lock = new HandlerLock(SECOND / 10);
 		ReentrantLock held = lock.acquire(this.stuck::incrementAndGet);
 		for (int i = 0; i < 10; i++) {
