@@ -65,7 +65,7 @@ class ChallengeTimeoutTests extends ChallengesFixture {
 
 	@ParameterizedTest
 	@CsvSource({ "-1, 1", "0, 0" })
-	void whenTooManyChallengesHaveTimedOutShouldIgnoreALateResponseToTheOldestChallenge(int beyondLimit,
+	void oldestTimedOutChallengeShouldBeForgottenWhenTooManyTimeOut(int beyondLimit,
 			int expectedResponses) throws Exception {
 		PendingChallenges challenges = challengesWithTestClock(Duration.ofMillis(20));
 		Decoded.Response response = challengeUntilTimeout(challenges);

@@ -125,7 +125,7 @@ class DialRuleTests {
 	}
 
 	@Test
-	void whenOnlyTheWrongHostRespondsShouldReportThatHostInsteadOfDialling() throws Exception {
+	void dialShouldBeRefusedWhenOnlyTheWrongHostAnswersTheChallenge() throws Exception {
 		this.challenges.responseReceived(challengeAndCreateResponse(), InetAddress.getByName("10.0.1.1"));
 		assertThat(this.refused.poll(20, TimeUnit.SECONDS))
 			.startsWith("WRONG_HOST: its announcement came from 10.0.1.1, but its host is 10.0.0.2.");
@@ -184,7 +184,7 @@ class DialRuleTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "10.0.0.2, true", "10.0.0.3, false" })
-	void redialShouldHavePriorityOnlyIfTheNodeHasKeptItsAddress(String host, boolean priority) throws Exception {
+	void previouslyLinkedNodeShouldGetDialPriorityOnlyAtItsLastAddress(String host, boolean priority) throws Exception {
 		this.rule.linked(link(host, true));
 		this.challenges.responseReceived(challengeAndCreateResponse(), ANNOUNCING.getAddress());
 		assertThat(this.dialled.take()).returns(ANNOUNCING.getAddress(), Destination::address)

@@ -78,7 +78,7 @@ class HostCheckTests {
 	}
 
 	@Test
-	void whenManyHostsFillTheQueueShouldStillLookUpAPreviouslyLinkedNode() throws Exception {
+	void fullQueueShouldNotBlockTheLookUpOfAPreviouslyLinkedNode() throws Exception {
 		for (int i = 0; i < MANY; i++) {
 			check("slow-" + i, "10.0." + i / 250 + "." + i % 250, false);
 		}

@@ -44,7 +44,7 @@ class MetadataExchangeTests {
 	}
 
 	@Test
-	void newlyLinkedNodeShouldReceiveCachedMetadataBeforeUpdatedMetadata() {
+	void newlyLinkedNodeShouldReceiveCachedMetadataImmediatelyAndUpdatesLater() {
 		this.exchange.prepare();
 		run();
 		this.exchange.sendInitial(A);

@@ -96,7 +96,7 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void whenMemberLeavesGracefullyShouldNotifyOnlyTwoNodes() throws Exception {
+	void gracefulLeaveOfAMemberShouldBeReportedToOnlyTwoNodes() throws Exception {
 		agreeOnAll();
 		this.exchange.down(this.links.get(9).node(), NodeDownReason.LEFT);
 		this.exchange.review(members(9), 0);
@@ -113,7 +113,7 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void onlyTwoNodesShouldBeNotifiedWhenADisconnectedMemberIsReachableByMulticast() throws Exception {
+	void lostLinkToAMulticastMemberShouldBeReportedToOnlyTwoNodes() throws Exception {
 		agreeOnAll();
 		this.learned.multicastReceived(this.links.get(9).node(), System.nanoTime());
 		this.exchange.down(this.links.get(9).node(), NodeDownReason.LINK_CLOSED);
@@ -149,7 +149,7 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void membershipChangeShouldBeBroadcastOnceWhenANewNodeDoesNotFindAllMembers() throws Exception {
+	void allMembersShouldBeNotifiedOnceWhenANewNodeKnowsTooFewMembers() throws Exception {
 		agreeOn(9);
 		receive(9, new PeerSummary(7, 1).appendTo(EMPTY));
 		this.exchange.review(members(10), 0);

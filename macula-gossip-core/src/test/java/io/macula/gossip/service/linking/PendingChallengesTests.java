@@ -97,7 +97,7 @@ class PendingChallengesTests extends ChallengesFixture {
 	}
 
 	@Test
-	void unicastChallengesToTheGossipPortShouldNotCountTowardsTheMulticastRateLimit() throws Exception {
+	void unicastChallengesShouldNotCountTowardsTheMulticastRateLimit() throws Exception {
 		InetSocketAddress announcing = announce();
 		PendingChallenges challenges = challengesWithTestClock();
 		for (int i = 0; i < ChallengeSender.FALLBACK_PER_SECOND_AND_HOST + 1; i++) {

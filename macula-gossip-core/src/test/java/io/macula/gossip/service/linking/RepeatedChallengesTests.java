@@ -102,7 +102,7 @@ class RepeatedChallengesTests {
 	}
 
 	@Test
-	void whenResponseArrivesBeforeARetryIsDueShouldNotWakeTheReceivingThread() {
+	void answeredChallengeShouldNotWakeTheReceivingThreadForARetry() {
 		this.challenges.complete(responseTo(challengeNodes(1).get(0)));
 		advance(ATTEMPT_TIMEOUT);
 		assertThat(this.woken).isFalse();
