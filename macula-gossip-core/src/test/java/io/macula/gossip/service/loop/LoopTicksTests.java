@@ -57,7 +57,7 @@ class LoopTicksTests {
 	}
 
 	@Test
-	void whenSchedulerAcceptsATaskBetweenTwoRejectionsShouldReportNoError() {
+	void whenSchedulerRejectsTasksIntermittentlyShouldReportNoError() {
 		rejectTasks();
 		requestTick();
 		acceptTasks();

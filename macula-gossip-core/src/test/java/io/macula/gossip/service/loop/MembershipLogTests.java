@@ -37,7 +37,7 @@ class MembershipLogTests {
 	}
 
 	@Test
-	void takeLastLineShouldReturnPendingChangesWithoutDelay() {
+	void finalLogLineShouldIncludeChangesThatWereNotYetLogged() {
 		change(0, "first");
 		change(1, "second");
 		assertThat(this.log.takeLastLine()).isEqualTo("Cluster 'default': second");
