@@ -59,14 +59,14 @@ class LearnedPeersTests {
 	}
 
 	@Test
-	void whenLimitIsReachedShouldEvictAnUnreachableMember() {
+	void newPeerShouldReplaceAnUnreachableMemberWhenTheListIsFull() {
 		IntStream.range(2, 5).forEach((host) -> markUnreachable(member(host)));
 		this.peers.reported(SEED, List.of(member(9)), MINUTE);
 		assertThat(this.peers.list(MINUTE)).hasSize(3).contains(member(9));
 	}
 
 	@Test
-	void whenMemberGetsAUnicastReplyShouldSkipOneAnnouncementToIt() {
+	void unicastReplyShouldReplaceTheNextAnnouncementToThatMember() {
 		this.peers.review(List.of(member(2)), Set.of(), 0);
 		this.peers.unicastReceived(member(2).node());
 		assertThat(targets(0)).isEmpty();

@@ -24,7 +24,7 @@ class PeersTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void resolutionCallbackShouldRunOnlyTheFirstTimeThatAHostNameResolves() {
+	void callbackShouldRunOnlyWhenAPeerNameFirstResolves() {
 		this.peers.refresh();
 		int before = this.resolved.get();
 		this.names.put("gossip", List.of("10.0.0.1"));
@@ -75,7 +75,7 @@ class PeersTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void errorShouldNotMentionTheSelectorWhenAKubernetesServiceLosesItsPods() {
+	void errorShouldNotBlameThePodSelectorIfTheKubernetesServiceOnceResolved() {
 		this.peers.setLocalNode((peer) -> false, true);
 		this.names.put("gossip", List.of("10.0.0.1"));
 		this.peers.refresh();

@@ -99,7 +99,7 @@ class UnicastReplyTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void whenTwoNodesShareAPeerAddressShouldReplyToTheUnreachableNodeDirectly() {
+	void senderShouldGetADirectReplyWhenAnotherNodeSharesItsPeerAddress() {
 		this.peers.refresh();
 		this.peers.answered(node(50000), at("10.0.0.9", 50000), 0);
 		this.peers.answered(node(50001), at("10.0.0.9", 50001), SECOND);
