@@ -26,7 +26,7 @@ class EurekaOnSpringBoot3Tests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void listenerForEurekaRegistrationShouldReceiveOnlyEurekaEvents(boolean eureka) {
+	void listenerForEurekaRegistrationShouldNotReceiveGossipRegistration(boolean eureka) {
 		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(QuoteApplication.class,
 				Listener.class)
 			.initializers((starting) -> starting.getBeanFactory().registerSingleton("network", new GossipTestNetwork()))
