@@ -154,7 +154,7 @@ abstract class AbstractCacheContract {
 	}
 
 	@Test
-	void oldRowShouldNotStayCachedWhenTheCacheIsClearedWhileItsWriterDeletesTheRow() {
+	void whenCacheIsClearedDuringAWriteThroughDeleteShouldDropTheOldRow() {
 		for (Way way : List.of(Way.CACHE_EVICT, Way.CLUSTER_EVICT)) {
 			assertDropsRowLoadedDuring("delete", (cache) -> way.evict(this.receiver.context, cache, "a"));
 		}
@@ -233,7 +233,7 @@ abstract class AbstractCacheContract {
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void cacheWriterShouldKeepTheNewRowWhenATransactionCallsEvictAndThenPut(Subject subject) {
+	void evictAndPutInOneTransactionShouldReachTheCacheWriterInOrder(Subject subject) {
 		this.sender.effects.get(subject).take();
 		TestTransactions.commit(() -> {
 			this.sender.changes().evict(this.sender.cache(subject), "a");
@@ -264,7 +264,7 @@ abstract class AbstractCacheContract {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void oldRowShouldNotStayCachedWhenTheCacheIsClearedWhileItsWriterUpdatesTheRow(boolean transactionAware) {
+	void whenCacheIsClearedDuringAWriteThroughPutShouldDropTheOldRow(boolean transactionAware) {
 		assertDropsRowLoadedDuring("write", (cache) -> TestTransactions.commit(() -> this.receiver.changes()
 			.put(transactionAware ? new TransactionAwareCacheDecorator(cache) : cache, "a")));
 	}

@@ -144,7 +144,7 @@ class CacheBlockingContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void waitingReadersShouldShareOneReloadWhenATransactionEvictsTheEntryBeingLoaded(boolean clears) {
+	void concurrentReadersShouldShareOneReloadWhenAnEntryIsEvictedWhileLoading(boolean clears) {
 		CompletableFuture<String> slow = new CompletableFuture<>();
 		AtomicInteger loads = new AtomicInteger();
 		Cache cache = loadingCache((key) -> {

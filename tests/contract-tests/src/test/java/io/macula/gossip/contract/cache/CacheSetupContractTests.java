@@ -80,7 +80,7 @@ class CacheSetupContractTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.cache.cache-names=prices", "spring.cache.type=caffeine",
 			"spring.main.lazy-initialization=true" })
-	void starterShouldWarnAboutBeansThatInjectACacheManagerWhenDirectEvictionsIsUnset(String property,
+	void injectingACacheManagerShouldCauseAWarningAboutTheDirectEvictionsProperty(String property,
 			CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Users.class, ALL, property,
 				"management.endpoints.web.exposure.include=*");
@@ -94,7 +94,7 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { DIRECT, "macula.gossip.cache.direct-evictions=false", "spring.cache.type=none" })
-	void starterShouldNotWarnWhenDirectEvictionsIsSetOrCachingIsOff(String property, CapturedOutput output) {
+	void settingTheDirectEvictionsPropertyOrDisablingCachingShouldSilenceTheWarning(String property, CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Users.class, this.cluster::control, ALL, property);
 		prices(context).evict("a");
 		assertThat(Changes.sent(context)).isEqualTo(property.equals(DIRECT) ? 1 : 0);
@@ -242,7 +242,7 @@ class CacheSetupContractTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.cache.type=caffeine", "spring.cache.type=simple",
 			"spring.main.lazy-initialization=true" })
-	void clearingAllCachesShouldAlsoClearCachesThatOnlyTheReceiverHasUsed(String property, CapturedOutput output) {
+	void clearingAllCachesShouldIncludeCachesUsedOnlyOnAnotherInstance(String property, CapturedOutput output) {
 		String[] properties = { PRICES + ",usres", DIRECT, property };
 		CacheManager manager = this.cluster.start(Annotated.class, this.cluster::control, properties)
 			.getBean("cacheManager", CacheManager.class);

@@ -82,7 +82,7 @@ class CacheTransactionContractTests {
 
 	@ParameterizedTest
 	@MethodSource("ways")
-	void clusterShouldReadTheCommittedRowWheneverPlainSpringDoes(Way way, String cache) {
+	void cachesShouldBeAsFreshAfterATransactionAsInPlainSpring(Way way, String cache) {
 		List<Call> fresh = Call.all().filter((call) -> isFreshAfter(call, way, cache, List.of(this.plain))).toList();
 		assertThat(fresh).contains(new Call(Outcome.ROLLBACK, Propagation.REQUIRES_NEW, Outcome.COMMIT, true))
 			.allMatch((call) -> isFreshAfter(call, way, cache, List.of(this.sender, this.receiver)));
@@ -90,7 +90,7 @@ class CacheTransactionContractTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "COMMIT", "ROLLBACK" })
-	void evictionShouldBeSentAndRepeatedLocallyWhenItsTransactionEnds(Outcome outcome) {
+	void entryShouldBeEvictedLocallyAndRemotelyWhenTheTransactionEnds(Outcome outcome) {
 		Cache cache = cache(this.sender, "immediate");
 		long sent = Changes.sent(this.sender);
 		run(Propagation.REQUIRED, outcome, () -> {
