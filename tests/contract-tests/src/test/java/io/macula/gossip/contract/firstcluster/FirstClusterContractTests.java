@@ -149,7 +149,7 @@ class FirstClusterContractTests {
 	}
 
 	@TestFactory
-	List<DynamicTest> nodeShouldOmitTheGenericWarningWhenALinkFailureHasItsOwnWarning() {
+	List<DynamicTest> specificWarningAboutALinkFailureShouldReplaceTheGenericWarning() {
 		return List.of(
 				ownWarning("a name at localhost on one node, without a secret",
 						(hosts) -> hosts.start(1, "secret=").start(2, "secret=", "node-name=app@localhost"),

@@ -179,7 +179,7 @@ class InMemoryFirstClusterContractTests {
 			PORT,          45900 # a comment,   45900,               0
 			SECRET,        hush,                another,             1
 			""")
-	void starterShouldWarnWhenAVariableInAFileDiffersFromTheEnvironment(String variable, String inFile, String exported,
+	void variableInAFileShouldBeReportedAsIgnoredUnlessItsValueIsExported(String variable, String inFile, String exported,
 			int lines, CapturedOutput output) {
 		withVariable(variable, exported, Map.of("MACULA_GOSSIP_" + variable, inFile)).run((context) -> {
 			assertThat(context).hasNotFailed();
