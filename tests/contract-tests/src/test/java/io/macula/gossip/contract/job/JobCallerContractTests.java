@@ -106,7 +106,7 @@ class JobCallerContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void nodeDownListenerShouldBeSkippedIfTheOldLeaderHasAlreadyRestarted(boolean survivorLeads,
+	void deferredNodeDownEventShouldBeDroppedOnceTheNodeHasRestarted(boolean survivorLeads,
 			CapturedOutput output) {
 		ApplicationContext first = start(Application.class);
 		ApplicationContext second = start(Departures.class);
@@ -126,7 +126,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void starterShouldNotWarnWhenItSkipsANodeUpListenerBeforeTheLeaderIsKnown(CapturedOutput output) {
+	void skippingANodeUpListenerDuringStartUpShouldCauseNoWarning(CapturedOutput output) {
 		ApplicationContext leader = start(Application.class);
 		NodeUpEvent event = new NodeUpEvent(Cluster.service(leader),
 				Cluster.service(leader).getTrustedNodes().iterator().next());
@@ -148,7 +148,7 @@ class JobCallerContractTests {
 	}
 
 	@Test
-	void leaderShouldWarnWhenAJobCallsAMethodThatIsBusyWithACatchUpRun(CapturedOutput output) throws Exception {
+	void leaderShouldWarnWhenAnotherJobsCallOverlapsACatchUpRun(CapturedOutput output) throws Exception {
 		ApplicationContext leader = start(Slow.class);
 		Slow job = leader.getBean(Slow.class);
 		try {

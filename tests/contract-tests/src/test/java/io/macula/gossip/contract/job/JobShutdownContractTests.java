@@ -141,7 +141,7 @@ class JobShutdownContractTests {
 	}
 
 	@Test
-	void shutdownShouldInterruptAStartUpTaskOnAnExecutorBeforeDestroyingBeans() {
+	void startUpTaskOnAnExecutorShouldStopBeforeBeansAreDestroyed() {
 		ConfigurableApplicationContext leader = this.cluster.startCandidate(TaskWithAnExecutor.class,
 				this.stopping::register);
 		Awaitility.await().until(() -> this.stopping.running.get() > 0);
