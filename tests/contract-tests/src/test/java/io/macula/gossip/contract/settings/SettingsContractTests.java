@@ -75,7 +75,7 @@ class SettingsContractTests {
 	@TestFactory
 	@Tag("slow")
 	@Timeout(600)
-	Stream<DynamicTest> nodesShouldFormAHealthyClusterWithEachSetting(@TempDir Path directory, CapturedOutput output)
+	Stream<DynamicTest> eachEntryInTheSettingsFileShouldProduceAHealthyCluster(@TempDir Path directory, CapturedOutput output)
 			throws Exception {
 		Path keyStore = TestCertificates.create(directory).store();
 		Row.all()

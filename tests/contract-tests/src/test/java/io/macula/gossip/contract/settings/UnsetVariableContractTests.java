@@ -124,7 +124,7 @@ class UnsetVariableContractTests {
 	}
 
 	@Test
-	void variableFromAPlaceholderConfigurerShouldNeverBeSilentlyIgnored() throws Exception {
+	void variableFromAPlaceholderConfigurerShouldTakeEffectOrFailStartUp() throws Exception {
 		load(WithALateVariable.class,
 				Stream.of("macula.gossip.discovery.health-group=${GROUP}",
 						"management.endpoint.health.group.serving.include=ping"),
