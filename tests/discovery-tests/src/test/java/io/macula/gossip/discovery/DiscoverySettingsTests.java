@@ -72,7 +72,7 @@ class DiscoverySettingsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "label=default order, eureka-instance.invalid", "macula.gossip.discovery.order=-1, 127.0.0.1" })
-	void firstDiscoveryClientShouldWinWhenEurekaAndGossipListTheSameService(String property, String host)
+	void orderPropertyShouldDecideWhetherEurekaOrGossipResolvesAService(String property, String host)
 			throws IOException {
 		HttpServer eureka = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		eureka.createContext("/", DiscoverySettingsTests::sendRegistry);

@@ -104,7 +104,7 @@ class InstanceAddressTests {
 
 	@Test
 	@Requires(LoopbackAliases.class)
-	void whenWebServerAddressDiffersFromTheNodeAddressShouldPublishTheWebServerAddress() {
+	void instanceShouldPublishTheAddressThatItsWebServerListensOn() {
 		assertReachedAt("alias", "127.0.0.52", "127.0.0.52");
 	}
 
