@@ -58,7 +58,7 @@ class NativeHintsTests {
 
 	@ParameterizedTest
 	@EnumSource(OptionalClass.class)
-	void optionalClassShouldHaveAHintIfItIsPresent(OptionalClass optional) {
+	void optionalClassShouldHaveAReflectionHintOnlyWhenOnTheClasspath(OptionalClass optional) {
 		assertThat(read(optional.className(), "type")).hasSize(optional.isPresent() ? 1 : 0);
 	}
 
