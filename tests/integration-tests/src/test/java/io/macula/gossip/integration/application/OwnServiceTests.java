@@ -53,7 +53,7 @@ class OwnServiceTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "own-messenger=false", "own-messenger=true" })
-	void instanceWithACustomServiceShouldTakeOverWhenTheLeaderIsLost(String messenger) {
+	void followerWithACustomClusterServiceShouldReplaceALostLeader(String messenger) {
 		String leader = "macula.gossip.leader.enabled=true";
 		ApplicationContext other = this.cluster.start("orders", Listening.class, CACHES, leader);
 		Awaitility.await().until(other.getBean(Leadership.class)::isLeader);
