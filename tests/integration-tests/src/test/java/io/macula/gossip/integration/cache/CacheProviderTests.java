@@ -75,7 +75,7 @@ class CacheProviderTests {
 	}
 
 	@Test
-	void cacheFromACustomManagerOrResolverShouldReceiveEvictionsAfterGarbageCollection() {
+	void garbageCollectionShouldNotStopEvictionsFromReachingCustomCaches() {
 		start(Hidden.class, PRICES);
 		Hidden hidden = this.there.getBean(Hidden.class);
 		UUID managed = hidden.managed("a");

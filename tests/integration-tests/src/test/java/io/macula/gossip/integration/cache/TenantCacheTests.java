@@ -66,7 +66,7 @@ class TenantCacheTests {
 	}
 
 	@Test
-	void repeatedlyCheckingWhichCachesAreCoveredShouldNotKeepCreatingCaches(CapturedOutput output) {
+	void repeatedCoverageChecksShouldCreateAtMostOneExtraCache(CapturedOutput output) {
 		ApplicationContext context = start(Prefixing.class, "*");
 		CacheManager manager = context.getBean(CacheManager.class);
 		context.getBean(Rates.class).get("EUR");
