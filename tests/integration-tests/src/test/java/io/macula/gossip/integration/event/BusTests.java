@@ -140,7 +140,7 @@ class BusTests {
 	}
 
 	@Test
-	void receivedAckRemoteApplicationEventShouldBeCountedAsAnUnknownEvent() {
+	void receiverShouldCountABusAcknowledgementAsAnUnknownEvent() {
 		ApplicationContext sender = start("orders");
 		ApplicationContext receiver = start("billing");
 		byte[] json = "{\"type\":\"AckRemoteApplicationEvent\",\"event\":\"java.lang.String\"}"

@@ -103,7 +103,7 @@ class StartUpEventTests {
 	}
 
 	@Test
-	void publishShouldCompleteEvenIfCallbacksOfEarlierCallsAreBlocked() {
+	void blockedCompletionCallbacksShouldNotPreventPublishingLaterEvents() {
 		this.cluster.start("orders", Receiver.class);
 		ClusterEventPublisher events = this.cluster.start("orders", Receiver.class)
 			.getBean(ClusterEventPublisher.class);

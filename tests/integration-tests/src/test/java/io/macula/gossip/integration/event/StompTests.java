@@ -71,7 +71,7 @@ class StompTests {
 	}
 
 	@Test
-	void theManualShouldShowTheRecipeThatIsTested() throws Exception {
+	void webSocketExampleInTheManualShouldMatchTheTestedCode() throws Exception {
 		String source = Files
 			.readString(Project.ROOT
 				.resolve("tests/integration-tests/src/test/java/io/macula/gossip/integration/event/StompTests.java"))
