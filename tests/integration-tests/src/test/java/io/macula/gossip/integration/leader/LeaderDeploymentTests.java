@@ -105,7 +105,7 @@ class LeaderDeploymentTests {
 	}
 
 	@Test
-	void skippedJobShouldRunOnTheCurrentBeanWhenTheBeanHasBeenRefreshed() {
+	void catchUpRunShouldUseTheLatestInstanceOfARefreshScopedBean() {
 		ConfigurableApplicationContext first = start(RefreshedJob.class, "first");
 		Awaitility.await().until(() -> runs.size() == 1);
 		ApplicationContext second = start(RefreshedJob.class, "second");

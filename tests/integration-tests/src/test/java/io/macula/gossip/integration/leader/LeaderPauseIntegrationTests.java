@@ -78,7 +78,7 @@ class LeaderPauseIntegrationTests {
 	}
 
 	@Test
-	void leaderShouldKeepLeadingWhenItPausesBeforeDetectingAFrozenFollower() {
+	void brieflyPausedLeaderShouldKeepLeadingWhenItsFollowerIsFrozen() {
 		start(new String[] { LEADER }, LEADER);
 		this.follower.signal("STOP");
 		Awaitility.await()

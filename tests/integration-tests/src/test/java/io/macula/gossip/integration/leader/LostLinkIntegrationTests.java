@@ -105,7 +105,7 @@ class LostLinkIntegrationTests {
 	}
 
 	@Test
-	void followerWithoutASecretShouldTakeOverImmediatelyWhenALeaderWithASecretCrashes() throws Exception {
+	void followerShouldImmediatelyReplaceACrashedLeaderDespiteLackingItsSecret() throws Exception {
 		Instance leader = this.cluster.launch(this.lan, 1, LEADER, "macula.gossip.distribution.accepted-cookies=macula",
 				"macula.gossip.trust-open-cluster=true");
 		leader.awaitAnswer("leader", leader.name());
@@ -140,7 +140,7 @@ class LostLinkIntegrationTests {
 	}
 
 	@Test
-	void successorShouldBecomeLeaderExactlyOnceWhenMinimumNodesIsTwo() throws Exception {
+	void newLeaderShouldKeepLeadingWhenTheQuorumIsBarelyMet() throws Exception {
 		String[] settings = { LEADER, DEBUG, "macula.gossip.leader.minimum-nodes=2" };
 		List<Instance> hosts = new ArrayList<>();
 		for (int host = 1; host <= 3; host++) {
@@ -178,7 +178,7 @@ class LostLinkIntegrationTests {
 	}
 
 	@Test
-	void gracefulShutdownShouldCauseNoSecretWarningDuringASecretRotation() throws Exception {
+	void leavingDuringASecretRotationShouldCauseNoSignatureWarning() throws Exception {
 		Instance third = this.cluster.launch(this.lan, 1);
 		Instance rotating = this.cluster.launch(this.lan, 2, "macula.gossip.accepted-secrets=the next long secret");
 		Instance stopping = this.cluster.launch(this.lan, 3);
