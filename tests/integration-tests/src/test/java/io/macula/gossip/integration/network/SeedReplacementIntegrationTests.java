@@ -65,7 +65,7 @@ class SeedReplacementIntegrationTests {
 	}
 
 	@Test
-	void whenTheOnlySeedNodeIsReplacedShouldWarnThatTwoInstancesWereLeading() throws Exception {
+	void replacingTheOnlySeedNodeShouldCauseAWarningAboutTwoLeaders() throws Exception {
 		this.lan.run("no-multicast", "all");
 		Instance seed = launch(1, 1);
 		Instance survivor = launch(2, 1);
