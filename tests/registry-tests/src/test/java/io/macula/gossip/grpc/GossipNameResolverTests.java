@@ -23,7 +23,7 @@ import static org.mockito.Mockito.mock;
 class GossipNameResolverTests {
 
 	@Test
-	void isRetryAfterErrorShouldBeTrueOnlyWhileGrpcRetriesAFailedResolution() {
+	void resolverShouldDetectWhetherGrpcIsRetryingAFailedResolution() {
 		ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
 		CompletableFuture<Boolean> retry = new CompletableFuture<>();
 		SynchronizationContext context = new SynchronizationContext((thread, ex) -> retry.completeExceptionally(ex));
