@@ -89,7 +89,7 @@ class ActuatorTests {
 	}
 
 	@Test
-	void metricsEndpointShouldListNodeMeter() {
+	void metricsEndpointShouldReportNodeCountsByClusterAndState() {
 		assertThat(get("/actuator/metrics/macula.gossip.nodes")).extractingPath("$.availableTags[*].tag")
 			.asArray()
 			.contains("cluster", "state");

@@ -105,7 +105,7 @@ class GrafanaDashboardTests {
 	}
 
 	@Test
-	void meterTagsShouldNotCollideWithPrometheusLabelsExceptForTheDeprecatedJobTag() {
+	void onlyTheDeprecatedJobTagShouldCollideWithAPrometheusLabel() {
 		assertThat(this.served).allSatisfy((meter, labels) -> assertThat(labels.keySet()).filteredOn(SCRAPED::contains)
 			.as(meter)
 			.isSubsetOf(meter.equals("macula_gossip_leader_runs_total") ? Set.of("job") : Set.of()));
@@ -120,7 +120,7 @@ class GrafanaDashboardTests {
 	}
 
 	@Test
-	void everyResultLabelOfTheAnnouncementsMeterShouldAppearInTheDashboard() {
+	void dashboardShouldShowEveryPossibleResultOfAnAnnouncement() {
 		String queries = String.join("\n", this.dashboard.<List<String>>read("$..expr"));
 		Set<String> shown = new TreeSet<>();
 		labels(queries).filter((label) -> label.group(1).equals("result"))
