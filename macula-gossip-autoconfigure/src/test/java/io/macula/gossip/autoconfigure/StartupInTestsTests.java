@@ -90,7 +90,8 @@ class StartupInTestsTests {
 		}
 
 		/**
-		 * Load the context of a test class, and print how many packets are sent during loading and for one second afterwards.
+		 * Load the context of a test class, and print how many packets are sent during
+		 * loading and for one second afterwards.
 		 */
 		public static void main(String[] arguments) throws Exception {
 			long before = sent();

@@ -33,7 +33,8 @@ import org.springframework.context.ApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that call an Elixir node through {@link ErlangRpc}, and send it one-way messages ({@code GenServer.cast}).
+ * Tests that call an Elixir node through {@link ErlangRpc}, and send it one-way messages
+ * ({@code GenServer.cast}).
  */
 @RequiresBeam
 @Tag("slow")

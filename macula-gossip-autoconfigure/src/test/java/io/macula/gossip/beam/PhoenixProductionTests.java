@@ -120,8 +120,7 @@ class PhoenixProductionTests {
 
 	@Test
 	@Requires(Unix.class)
-	void jvmShouldReconnectWithoutWarningsAfterAFrozenElixirNodeIsReplaced(CapturedOutput output)
-			throws Exception {
+	void jvmShouldReconnectWithoutWarningsAfterAFrozenElixirNodeIsReplaced(CapturedOutput output) throws Exception {
 		ElixirNode elixir = startPhoenix();
 		GossipClusterService service = this.cluster.start("a", Rows.class, LISTED).getBean(GossipClusterService.class);
 		Awaitility.await().until(() -> !service.getConnected().isEmpty());

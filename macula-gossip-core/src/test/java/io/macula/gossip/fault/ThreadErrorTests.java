@@ -147,7 +147,9 @@ class ThreadErrorTests {
 	}
 
 	/**
-	 * Control which node opens the link, because both nodes dial after a restart. For {@code OUTGOING_LINK}, stop the debugged node from accepting connections. For {@code INCOMING_LINK}, stop it from dialling.
+	 * Control which node opens the link, because both nodes dial after a restart. For
+	 * {@code OUTGOING_LINK}, stop the debugged node from accepting connections. For
+	 * {@code INCOMING_LINK}, stop it from dialling.
 	 */
 	private static void holdOppositeDirection(Debugger debugger, Cause cause) {
 		if (cause == Cause.OUTGOING_LINK) {

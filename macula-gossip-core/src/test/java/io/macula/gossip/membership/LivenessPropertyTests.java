@@ -86,8 +86,7 @@ class LivenessPropertyTests {
 	}
 
 	@Property(tries = 300)
-	void earlierDialFailuresShouldNotPreventRedialsToANodeThatKeepsAnnouncing(
-			@ForAll("histories") List<Step> history) {
+	void earlierDialFailuresShouldNotPreventRedialsToANodeThatKeepsAnnouncing(@ForAll("histories") List<Step> history) {
 		Run run = new Run(ConnectionMode.DISTRIBUTION, history);
 		run.failAllDials();
 		for (NodeName node : run.unlinkedNodes()) {

@@ -222,7 +222,8 @@ class MembershipPropertyTests {
 	}
 
 	@Property
-	void membershipShouldBehaveDeterministicallyForTheSameInputs(@ForAll("histories") List<Step> history, @ForAll ConnectionMode mode) {
+	void membershipShouldBehaveDeterministicallyForTheSameInputs(@ForAll("histories") List<Step> history,
+			@ForAll ConnectionMode mode) {
 		assertThat(new Run(history, mode, true).effectsOf).isEqualTo(new Run(history, mode, true).effectsOf);
 	}
 

@@ -87,7 +87,8 @@ class JobSimulationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true,20000,1", "false,0,0" })
-	void newLeaderShouldDelayAnUnfinishedJobOnlyIfItsPredecessorLeftGracefully(boolean left, long skipped, int warnings) {
+	void newLeaderShouldDelayAnUnfinishedJobOnlyIfItsPredecessorLeftGracefully(boolean left, long skipped,
+			int warnings) {
 		SimulatedJob export = new SimulatedJob("export", SimulatedJob.Kind.CRON, 2_000, 600_000);
 		SimulatedInstance leader = start(export);
 		SimulatedInstance successor = start(export);

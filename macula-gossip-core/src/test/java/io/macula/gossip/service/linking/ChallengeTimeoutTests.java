@@ -65,8 +65,8 @@ class ChallengeTimeoutTests extends ChallengesFixture {
 
 	@ParameterizedTest
 	@CsvSource({ "-1, 1", "0, 0" })
-	void oldestTimedOutChallengeShouldBeForgottenWhenTooManyTimeOut(int beyondLimit,
-			int expectedResponses) throws Exception {
+	void oldestTimedOutChallengeShouldBeForgottenWhenTooManyTimeOut(int beyondLimit, int expectedResponses)
+			throws Exception {
 		PendingChallenges challenges = challengesWithTestClock(Duration.ofMillis(20));
 		Decoded.Response response = challengeUntilTimeout(challenges);
 		int others = PendingChallenges.MAX + beyondLimit;

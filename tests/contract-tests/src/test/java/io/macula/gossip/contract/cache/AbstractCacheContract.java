@@ -360,13 +360,13 @@ abstract class AbstractCacheContract {
 		this.receiver.effects.get(subject).take();
 		deliver(change);
 		assertThat(this.receiver.effects.get(subject).take())
-			.as("cache %s: loads, writes, expiry renewals and hits on the receiver while it evicts key %s", subject, key)
+			.as("cache %s: loads, writes, expiry renewals and hits on the receiver while it evicts key %s", subject,
+					key)
 			.isEmpty();
 		assertThat(cache.get(key, String.class)).as("cache %s: the receiver drops the entry for key %s", subject, key)
 			.isNull();
 		assertThat(cache.get(OTHER, String.class))
-			.as("cache %s: other entries on the receiver after the eviction of key %s",
-					subject, key)
+			.as("cache %s: other entries on the receiver after the eviction of key %s", subject, key)
 			.isEqualTo(all ? null : "other");
 	}
 

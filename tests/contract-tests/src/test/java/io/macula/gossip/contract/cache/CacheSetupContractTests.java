@@ -94,7 +94,8 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { DIRECT, "macula.gossip.cache.direct-evictions=false", "spring.cache.type=none" })
-	void settingTheDirectEvictionsPropertyOrDisablingCachingShouldSilenceTheWarning(String property, CapturedOutput output) {
+	void settingTheDirectEvictionsPropertyOrDisablingCachingShouldSilenceTheWarning(String property,
+			CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Users.class, this.cluster::control, ALL, property);
 		prices(context).evict("a");
 		assertThat(Changes.sent(context)).isEqualTo(property.equals(DIRECT) ? 1 : 0);

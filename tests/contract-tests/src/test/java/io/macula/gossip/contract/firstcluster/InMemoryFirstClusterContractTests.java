@@ -179,8 +179,8 @@ class InMemoryFirstClusterContractTests {
 			PORT,          45900 # a comment,   45900,               0
 			SECRET,        hush,                another,             1
 			""")
-	void variableInAFileShouldBeReportedAsIgnoredUnlessItsValueIsExported(String variable, String inFile, String exported,
-			int lines, CapturedOutput output) {
+	void variableInAFileShouldBeReportedAsIgnoredUnlessItsValueIsExported(String variable, String inFile,
+			String exported, int lines, CapturedOutput output) {
 		withVariable(variable, exported, Map.of("MACULA_GOSSIP_" + variable, inFile)).run((context) -> {
 			assertThat(context).hasNotFailed();
 			assertThat(lines(output, "is ignored")).hasSize(lines);

@@ -106,8 +106,7 @@ class JobCallerContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void deferredNodeDownEventShouldBeDroppedOnceTheNodeHasRestarted(boolean survivorLeads,
-			CapturedOutput output) {
+	void deferredNodeDownEventShouldBeDroppedOnceTheNodeHasRestarted(boolean survivorLeads, CapturedOutput output) {
 		ApplicationContext first = start(Application.class);
 		ApplicationContext second = start(Departures.class);
 		NodeName name = Cluster.service(first).getNodeName();

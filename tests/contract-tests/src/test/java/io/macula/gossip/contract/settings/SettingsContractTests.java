@@ -75,8 +75,8 @@ class SettingsContractTests {
 	@TestFactory
 	@Tag("slow")
 	@Timeout(600)
-	Stream<DynamicTest> eachEntryInTheSettingsFileShouldProduceAHealthyCluster(@TempDir Path directory, CapturedOutput output)
-			throws Exception {
+	Stream<DynamicTest> eachEntryInTheSettingsFileShouldProduceAHealthyCluster(@TempDir Path directory,
+			CapturedOutput output) throws Exception {
 		Path keyStore = TestCertificates.create(directory).store();
 		Row.all()
 			.stream()
