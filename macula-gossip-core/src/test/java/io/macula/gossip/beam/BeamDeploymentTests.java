@@ -75,7 +75,7 @@ class BeamDeploymentTests {
 	}
 
 	@Test
-	void jvmNodeShouldNeedTheSameLinkPortAsABeamNodeThatHasNoEpmd() throws Exception {
+	void jvmNodeShouldLinkToABeamNodeWithoutEpmdOnlyWhenBothUseTheSamePort() throws Exception {
 		try (BeamPeer beam = BeamPeer.onHost(this.directory, this.lan, 2, "-name", "app@10.77.0.2", "-erl_epmd_port",
 				"6789")) {
 			JvmPeer randomPort = this.lan.start(1, "secret=hush");

@@ -191,7 +191,7 @@ class PublishedMetadataTests {
 	}
 
 	@Test
-	void whenInHeartbeatModeShouldNotWaitForMetadata() {
+	void nodeInHeartbeatModeShouldBeReportedUpWithoutWaitingForItsMetadata() {
 		Membership heartbeat = new Membership(
 				new MembershipSettings(ConnectionMode.HEARTBEAT, INTERVAL, FailureDetection.forInterval(INTERVAL), 2),
 				new Random(1), this::recordEffect, 0);

@@ -237,7 +237,7 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void controlFramesShouldUseSharedMemoryOnceThePerLinkQuotaIsUsedUp() throws Exception {
+	void controlFramesShouldUseTheBudgetOfAllLinksOnceThePerLinkQuotaIsUsedUp() throws Exception {
 		ByteBudget control = new ByteBudget(2 * 1024 * 1024);
 		OutgoingFrames one = new OutgoingFrames(10, 64 * 1024 * 1024, this.memory.account(), control.account());
 		int accepted = fillWithControl(one, new byte[1024 - FRAME]);

@@ -88,7 +88,7 @@ class LinkSlotTests {
 	}
 
 	@Test
-	void dialShouldWaitForASimultaneousConnectionFromALowerNamedJavaNode() {
+	void simultaneousDialShouldWaitWhenTheRemoteJavaNodesNameSortsFirst() {
 		assertThat(this.slot.registerIncoming(new IncomingHandshake(LESSER.name()), SELF, TimeUnit.SECONDS.toNanos(1)))
 			.isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
 		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_JAVA, SELF)).isTrue();

@@ -113,7 +113,7 @@ class ExplanationTests {
 	}
 
 	@Test
-	void explanationShouldRecognizeTheNameOfTheLocalNode() {
+	void explanationForTheLocalNodeNameShouldSayThatItIsThisNode() {
 		assertThat(explain(SELF)).containsExactly("It is this node itself.");
 	}
 

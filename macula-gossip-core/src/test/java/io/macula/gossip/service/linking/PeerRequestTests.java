@@ -88,7 +88,7 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void whenNodeSendsNoDigestShouldSendItTheFullPeerList() throws Exception {
+	void remoteNodeThatSendsNoPeerListDigestShouldReceiveTheFullPeerList() throws Exception {
 		receiveFromAll(EMPTY.toTerm());
 		then(this.node).should()
 			.sendState(this.links.get(0).node(), ReservedNames.PEERS,

@@ -37,8 +37,7 @@ import io.macula.gossip.transport.Transport;
 final class SimulatedExchange {
 
 	/**
-	 * Number of intervals until a node forgets an unlisted member. A member is unlisted
-	 * if no other node's peer list contains it.
+	 * How long a node remembers a member that the other nodes no longer report, in intervals.
 	 */
 	static final int FORGET_AFTER = 10;
 

@@ -203,7 +203,7 @@ class JobShutdownContractTests {
 	}
 
 	/**
-	 * The long job of one instance.
+	 * A job that blocks until the test releases it. It records whether it was interrupted, and whether it overlapped with the other instance's job.
 	 */
 	static class Work {
 
