@@ -140,7 +140,7 @@ class LostLinkIntegrationTests {
 	}
 
 	@Test
-	void newLeaderShouldKeepLeadingWhenTheQuorumIsBarelyMet() throws Exception {
+	void successorShouldBecomeLeaderOnlyOnceWhenMinimumNodesIsTwo() throws Exception {
 		String[] settings = { LEADER, DEBUG, "macula.gossip.leader.minimum-nodes=2" };
 		List<Instance> hosts = new ArrayList<>();
 		for (int host = 1; host <= 3; host++) {
