@@ -108,7 +108,10 @@ final class Cluster implements AutoCloseable {
 		return List.copyOf(this.members);
 	}
 
-	private NodeProcess launch() throws Exception {
+	/**
+	 * Start the process of one more node, without starting the node.
+	 */
+	NodeProcess launch() throws Exception {
 		NodeProcess node = this.system.launch(++this.last, this.basePort);
 		this.processes.add(node);
 		long before = node.spawned();

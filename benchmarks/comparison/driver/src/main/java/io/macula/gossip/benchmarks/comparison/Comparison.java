@@ -34,6 +34,10 @@ public final class Comparison {
 	}
 
 	private static int measure(Options options) throws Exception {
+		if (options.isPhases()) {
+			JoinPhases.measure(options);
+			return 0;
+		}
 		Samples samples = new Samples();
 		String load = Machine.load();
 		Path directory = Files.createTempDirectory("comparison");

@@ -37,6 +37,7 @@ record Options(Map<String, String> values) {
 			  --original DIR      also measure macula, from this directory of compiled modules (ebin)
 			  --libcluster DIR    also measure libcluster, from this directory of compiled modules (ebin)
 			  --consul FILE       also measure Consul agents, using this executable
+			  --phases            instead, divide a join into its phases, beside JGroups'
 			  --short             smoke test: one join and one crash for each system""";
 
 	static Options parse(String... args) {
@@ -46,6 +47,9 @@ record Options(Map<String, String> values) {
 			String option = words.pop();
 			if (option.equals("--short")) {
 				values.putAll(SHORT);
+			}
+			else if (option.equals("--phases")) {
+				values.put(option, "");
 			}
 			else if (!DEFAULTS.containsKey(option) || words.isEmpty()) {
 				throw new IllegalArgumentException("Unknown option or missing value: %s%n%s".formatted(option, USAGE));
@@ -59,6 +63,10 @@ record Options(Map<String, String> values) {
 
 	boolean isShort() {
 		return this.values.containsKey("--short");
+	}
+
+	boolean isPhases() {
+		return this.values.containsKey("--phases");
 	}
 
 	boolean has(String option) {

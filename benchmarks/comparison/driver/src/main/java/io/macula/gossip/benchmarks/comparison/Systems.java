@@ -20,7 +20,7 @@ final class Systems {
 	static List<ComparedSystem> all(Options options, Path directory) {
 		List<ComparedSystem> systems = new ArrayList<>(ours());
 		systems.add(java("jgroups", "JGroups", "jgroups.JGroupsNode"));
-		systems.add(java("jgroups-boot", "JGroups, in Spring Boot", "jgroups.boot.JGroupsBootNode"));
+		systems.add(jgroupsInBoot());
 		systems.addAll(systems.stream()
 			.filter((system) -> List.of("ours-secret", "jgroups-boot").contains(system.key()))
 			.map((system) -> new ComparedSystem(system.key() + "-cds", system.title() + ", with CDS",
@@ -51,9 +51,16 @@ final class Systems {
 		JavaProgram bare = JavaProgram.of("bare", "bare.BareNode");
 		JavaProgram boot = JavaProgram.of("boot", "boot.BootNode");
 		return List.of(new ComparedSystem("ours", "ours", bare),
-				new ComparedSystem("ours-boot", "ours, in Spring Boot", boot),
-				new ComparedSystem("ours-secret", "ours, in Spring Boot, with a secret",
-						boot.withJvmOptions("-Dmacula.gossip.secret=comparison")));
+				new ComparedSystem("ours-boot", "ours, in Spring Boot", boot), oursWithASecret());
+	}
+
+	static ComparedSystem oursWithASecret() {
+		return new ComparedSystem("ours-secret", "ours, in Spring Boot, with a secret",
+				JavaProgram.of("boot", "boot.BootNode").withJvmOptions("-Dmacula.gossip.secret=comparison"));
+	}
+
+	static ComparedSystem jgroupsInBoot() {
+		return java("jgroups-boot", "JGroups, in Spring Boot", "jgroups.boot.JGroupsBootNode");
 	}
 
 	private static ComparedSystem java(String module, String title, String mainClass) {

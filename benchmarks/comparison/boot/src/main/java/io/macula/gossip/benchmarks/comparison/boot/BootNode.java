@@ -6,9 +6,11 @@ import io.macula.gossip.benchmarks.comparison.NodeProgram;
 import io.macula.gossip.benchmarks.comparison.Place;
 import io.macula.gossip.benchmarks.comparison.TimedNode;
 
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
 
 /**
@@ -51,7 +53,20 @@ public final class BootNode implements TimedNode {
 	 * The configuration of the application.
 	 */
 	@EnableAutoConfiguration
-	static class Beans {
+	static class Beans implements SmartInitializingSingleton {
+
+		/**
+		 * Only the lifecycle beans, of which the node is one, start after this.
+		 */
+		@Override
+		public void afterSingletonsInstantiated() {
+			NodeProgram.say("node-starting");
+		}
+
+		@EventListener(ContextRefreshedEvent.class)
+		void refreshed() {
+			NodeProgram.say("node-started");
+		}
 
 		@EventListener
 		void up(NodeUpEvent event) {

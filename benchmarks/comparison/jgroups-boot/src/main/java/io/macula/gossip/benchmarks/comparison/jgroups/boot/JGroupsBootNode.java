@@ -54,7 +54,10 @@ public final class JGroupsBootNode implements TimedNode {
 
 		@Bean(initMethod = "start", destroyMethod = "stop")
 		JGroupsNode node(ApplicationArguments arguments) throws Exception {
-			return new JGroupsNode(Place.of(arguments.getSourceArgs()));
+			NodeProgram.say("node-starting");
+			JGroupsNode node = new JGroupsNode(Place.of(arguments.getSourceArgs()));
+			NodeProgram.say("node-started");
+			return node;
 		}
 
 	}
