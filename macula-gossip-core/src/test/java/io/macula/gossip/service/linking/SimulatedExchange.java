@@ -37,7 +37,8 @@ import io.macula.gossip.transport.Transport;
 final class SimulatedExchange {
 
 	/**
-	 * How long a node remembers a member that the other nodes no longer report, in intervals.
+	 * How long a node remembers a member that the other nodes no longer report, in
+	 * intervals.
 	 */
 	static final int FORGET_AFTER = 10;
 

@@ -203,7 +203,8 @@ class JobShutdownContractTests {
 	}
 
 	/**
-	 * A job that blocks until the test releases it. It records whether it was interrupted, and whether it overlapped with the other instance's job.
+	 * A job that blocks until the test releases it. It records whether it was
+	 * interrupted, and whether it overlapped with the other instance's job.
 	 */
 	static class Work {
 
