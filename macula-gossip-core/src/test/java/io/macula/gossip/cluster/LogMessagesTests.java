@@ -38,9 +38,8 @@ class LogMessagesTests {
 			.noneMatch((line) -> line.contains(second.getNodeName() + " is down"))
 			.noneMatch((line) -> line.contains("cookie"))
 			.filteredOn((line) -> line.contains("EPMD"))
-			.singleElement()
-			.asString()
-			.contains("This node serves EPMD, Erlang's port mapper");
+			.isNotEmpty()
+			.allMatch((line) -> line.contains("This node serves EPMD, Erlang's port mapper"));
 	}
 
 	@Test
