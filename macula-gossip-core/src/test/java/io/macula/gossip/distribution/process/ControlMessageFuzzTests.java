@@ -30,9 +30,9 @@ class ControlMessageFuzzTests {
 	private static final ParserCost COST = new ParserCost(ControlMessageFuzzTests.class, 400);
 
 	/**
-	 * Allowance for decompressing one term, in input bytes. The parser's memory limit is
-	 * proportional to the input length. Each compressed term adds this allowance to that
-	 * length.
+	 * Number of bytes added to a frame's length for each compressed term. The parser may
+	 * allocate 400 bytes per input byte, so the added length allows it the memory to
+	 * decompress the term.
 	 */
 	private static final long INFLATED = 2L * LIMITS.bytes() / 400 + LIMITS.elements();
 
