@@ -65,7 +65,7 @@ class BinaryTermTests {
 	}
 
 	@Test
-	void whenTextHasHalfASurrogatePairShouldRefuseIt() {
+	void textWithAnUnpairedSurrogateShouldBeRejected() {
 		assertThatIllegalArgumentException().isThrownBy(() -> BinaryTerm.ofUtf8("\uD83D"));
 	}
 

@@ -21,9 +21,9 @@ class TermFuzzTests {
 	private static final ParserCost COST = new ParserCost(TermFuzzTests.class, 400);
 
 	/**
-	 * Allowance for decompression, in input bytes. {@link #COST} adds it to the length of
-	 * a compressed input. It covers two buffers of the maximum term size, plus the
-	 * maximum number of decoded values.
+	 * Number of bytes added to the length of a compressed input, so that {@link #COST}
+	 * allows the memory for decompression. That memory holds two buffers of the maximum
+	 * term size, plus the maximum number of decoded values.
 	 */
 	private static final long INFLATED = 2L * LIMITS.bytes() / 400 + LIMITS.elements();
 
