@@ -86,9 +86,9 @@ class ExhaustionTests {
 	}
 
 	/**
-	 * Allocations should fail at every step of opening a link. To make that likely, the
-	 * test opens many links at once. Each process therefore runs eight nodes, each in a
-	 * different cluster.
+	 * The test tries to cause an {@link OutOfMemoryError} at every step of opening a
+	 * link, so it opens many links at once. Each process therefore runs eight nodes, each
+	 * in a different cluster.
 	 */
 	@Test
 	@Tag("once")
