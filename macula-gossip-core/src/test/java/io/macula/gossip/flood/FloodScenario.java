@@ -37,10 +37,10 @@ final class FloodScenario implements AutoCloseable {
 	private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("gossip.flood.seconds", 1));
 
 	/**
-	 * Maximum time for a new node to join during a flood. The documented limit of one
-	 * second applies to floods of a minute or more. Those run on an otherwise idle
-	 * machine. Shorter floods may share the machine, so their limit is four seconds. That
-	 * lets TCP retry a dropped connection attempt twice.
+	 * Maximum time for a new node to join during a flood. Floods of a minute or more run
+	 * on an otherwise idle machine, so the documented limit of one second applies.
+	 * Shorter floods may run on a busy machine, so their limit is four seconds. In four
+	 * seconds, TCP can retry a dropped connection attempt twice.
 	 */
 	private static final Duration UP_WITHIN = Duration.ofSeconds((LENGTH.toSeconds() < 60) ? 4 : 1);
 
@@ -105,10 +105,10 @@ final class FloodScenario implements AutoCloseable {
 	private static final int MAX_DESCRIPTORS = 6 * 100 + 256 + 1024;
 
 	/**
-	 * Maximum number of log lines per second during a flood. In distribution mode, all
-	 * nodes share this limit, and the total allowed is at least two lines per node. In
-	 * heartbeat mode, each node has its own limit, because every node logs the fake nodes
-	 * as up.
+	 * Maximum number of log lines per second during a flood. In distribution mode, the
+	 * limit applies to all nodes together, but even a short flood may cause two lines per
+	 * node. In heartbeat mode, the limit applies to each node, because every node logs
+	 * the fake nodes as up.
 	 */
 	private static final int LINES_PER_SECOND = 2;
 

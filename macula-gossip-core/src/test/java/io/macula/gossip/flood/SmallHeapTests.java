@@ -86,7 +86,7 @@ class SmallHeapTests {
 		this.script.close();
 		assertThat(victim.status()).contains("health UP");
 		assertThat(victim.log()).noneMatch((line) -> line.contains("OutOfMemoryError"));
-		assertThat(victim.seen(WITNESS)).as("the real node stays up in the flooded node's view").hasSize(1);
+		assertThat(victim.seen(WITNESS)).as("the flooded node never reports the witness node as down").hasSize(1);
 		assertThat(witness.seen(VICTIM)).hasSize(1);
 	}
 

@@ -90,8 +90,8 @@ class TarpitTests {
 	}
 
 	/**
-	 * Assert that the two real nodes link without waiting for dials to the tarpit. Such a
-	 * dial lasts a minute, so wait only ten seconds.
+	 * Assert that the two real nodes link within ten seconds. A dial to the tarpit lasts
+	 * a minute, so the assertion fails if a node waits for such a dial to end.
 	 */
 	private static void awaitLink(GossipClusterService a, GossipClusterService b) {
 		Awaitility.await()
