@@ -32,8 +32,8 @@ class TranslatedAddressTests {
 	void nodesInContainersShouldLinkThroughRemappedPorts() {
 		this.lan.run("container", 1, 4, "udp:31000:45892", "tcp:31001:9100");
 		this.lan.run("container", 2, 5, "udp:32000:45892", "tcp:32001:9100");
-		// A node's own announcements must not count as a name conflict. Each node sends
-		// them to itself, because both nodes use the same peer list.
+		// The peer list includes both nodes, so each node also receives its own
+		// announcements. They must not count as a name conflict.
 		String peers = "peers=10.77.0.1:31000,10.77.0.2:32000";
 		JvmPeer a = container(4, 1, 31000, peers);
 		JvmPeer b = container(5, 2, 32000, peers);
@@ -44,7 +44,7 @@ class TranslatedAddressTests {
 	}
 
 	@Test
-	void errorShouldSuggestTheAdvertisedPortSettingWhenAContainerPortIsRemapped() {
+	void whenContainerPortIsRemappedShouldSuggestAdvertisedPortProperty() {
 		this.lan.run("container", 1, 4, "udp:45892:45892", "tcp:31001:9100");
 		this.lan.run("container", 2, 5, "udp:45892:45892", "tcp:31001:9100");
 		JvmPeer a = this.lan.start(4, "name=a@10.77.0.1", "secret=hush", "link-port=9100", "peers=10.77.0.2");
@@ -54,7 +54,7 @@ class TranslatedAddressTests {
 	}
 
 	@Test
-	void errorShouldSuggestTheAdvertisedHostPropertyWhenAContainersAddressIsUnreachable() {
+	void whenContainerAddressIsUnreachableShouldSuggestAdvertisedHostProperty() {
 		this.lan.run("container", 1, 4, "udp:45892:45892", "tcp:9100:9100");
 		this.lan.run("container", 2, 5, "udp:45892:45892", "tcp:9100:9100");
 		JvmPeer a = this.lan.start(4, "secret=hush", "link-port=9100", "peers=10.77.0.2");
