@@ -184,7 +184,7 @@ class LeaveMessageTests {
 			.as("a duplicate leave message is ignored, not reported as stale")
 			.isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(receiveLeave(A, WALL_CLOCK, WALL_CLOCK + 1600, 1600))
-			.as("a leave message is stale if it is dated before the last accepted one arrived")
+			.as("a leave message is stale if its timestamp precedes the arrival of the last accepted leave message")
 			.isEqualTo(AnnouncementOutcome.STALE);
 		assertThat(this.effects).isEmpty();
 		receiveLeave(A, WALL_CLOCK + 1700, WALL_CLOCK + 1700, 1700);

@@ -136,7 +136,7 @@ class LinkLivenessTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void onlyJavaNodesShouldBeProbedWhenLinkedNodesSendNoAnnouncements(boolean sendsMetadata) {
+	void linkedNodeThatNeverAnnouncesItselfShouldBeProbedOnlyIfItIsAJvmNode(boolean sendsMetadata) {
 		this.membership.linkUp(A, ADDRESS, sendsMetadata, false, 0);
 		this.membership.metadataReceived(A, PublishedMetadata.NONE, 0);
 		tickThrough(0, 600_000);
@@ -158,8 +158,12 @@ class LinkLivenessTests {
 		assertThat(effectsWithoutUdpProbes()).endsWith("probe a@host");
 	}
 
+	/**
+	 * A node that sends no metadata is probed only when its announcements stop, and only
+	 * announcements from the IP address of its link count.
+	 */
 	@Test
-	void linkedNodeShouldNotBeProbedWhenAnnouncementsFromAnotherAddressStop() throws Exception {
+	void announcementsFromAnotherAddressShouldNotCauseProbesOfALinkedNode() throws Exception {
 		InetSocketAddress otherSource = new InetSocketAddress(InetAddress.getByName("10.0.0.66"), 45892);
 		this.membership.announcementReceived(A, otherSource, 0, 0);
 		this.membership.linkUp(A, ADDRESS, false, false, nanos(10));

@@ -31,9 +31,12 @@ class LocalHealthBoundaryTests {
 		assertThat(health.detectFrom()).isEqualTo(START);
 	}
 
+	/**
+	 * The result must be the same whether the timer or the receiver thread resumes first.
+	 */
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void longPauseShouldPostponeFailureDetectionWhetherTimerOrReceiverResumesFirst(boolean announcementsOnly) {
+	void longProcessPauseShouldPostponeFailureDetection(boolean announcementsOnly) {
 		long now = START + 2 * INTERVAL + 1;
 		LocalHealth tickFirst = new LocalHealth(INTERVAL, announcementsOnly, START);
 		tickFirst.ticked(now, now);

@@ -85,7 +85,7 @@ class LocalHealthTests {
 
 	@ParameterizedTest
 	@EnumSource(ConnectionMode.class)
-	void delayedFailureDetectionShouldWaitUntilQueuedDatagramsAreRead(ConnectionMode mode) {
+	void whenFailureDetectionRunsLateShouldAllowTimeToReadQueuedDatagrams(ConnectionMode mode) {
 		Membership membership = membership(mode);
 		up(membership, mode);
 		run(membership, 0, 4800);
