@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link LocalNetworks}.
+ * Tests for {@link LocalNetworks}. A sender matches an interface if its datagrams may
+ * have arrived on that interface.
  */
 class LocalNetworksTests {
 
