@@ -64,7 +64,7 @@ class ErlangCookieFileTests {
 	}
 
 	@Test
-	void refusedDialShouldNotBeRetriedWithTheErlangCookieFile() throws Exception {
+	void whenDialIsRefusedShouldNotRetryWithTheCookieFromTheFile() throws Exception {
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			assertDialsUseOnlyTheOpenClusterCookie(server);
 		}
