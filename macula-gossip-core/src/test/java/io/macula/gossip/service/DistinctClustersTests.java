@@ -43,7 +43,7 @@ class DistinctClustersTests {
 	}
 
 	@Test
-	void checkShouldFailWhenClustersShareAGroupPortAndSecret() {
+	void clustersWithTheSameGroupAndPortShouldBeRejectedWhenTheyShareASecret() {
 		add("first", (builder) -> builder.secret("old"));
 		add("second", (builder) -> builder.cluster("audit").secret("new").acceptedSecrets(List.of("old")));
 		// The clusters conflict because both accept the cookie that is derived from the
@@ -52,7 +52,7 @@ class DistinctClustersTests {
 	}
 
 	@Test
-	void checkShouldFailWhenOpenAndSecuredHeartbeatClustersShareAPort() {
+	void whenInHeartbeatModeShouldRejectOpenAndSecuredClustersOnTheSamePort() {
 		add("first", (builder) -> builder.connectionMode(ConnectionMode.HEARTBEAT));
 		add("second", (builder) -> builder.connectionMode(ConnectionMode.HEARTBEAT).cluster("audit").secret("s"));
 		assertRefused("port: ", "'default' and 'audit'", "230.1.1.251", "45892");
