@@ -52,7 +52,7 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void diagnosisShouldSuspectAPausedProcessWhenMulticastLoopbackStops() {
+	void whenOwnAnnouncementsStopLoopingBackShouldSuggestThatTheProcessWasPaused() {
 		this.diagnosis.ownReceived(ETH0, seconds(1));
 		this.diagnosis.ticked(seconds(9));
 		assertThat(this.diagnosis.problems(seconds(9))).satisfiesExactly(

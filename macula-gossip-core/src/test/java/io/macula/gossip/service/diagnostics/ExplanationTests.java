@@ -82,7 +82,7 @@ class ExplanationTests {
 	}
 
 	@Test
-	void explanationShouldGiveUnicastAdviceWhenTheMissingNodeIsAtAPeerAddress() {
+	void explanationShouldListUnicastCausesWhenTheMissingNodeIsAConfiguredPeer() {
 		this.peers = List.of(
 				new GossipPeer("c", List.of(new InetSocketAddress(IpLiteral.parse("10.77.0.9"), 45892)), null),
 				new GossipPeer("db.example", List.of(), "the name is not known"));
