@@ -91,7 +91,7 @@ class ChallengeResponderTests {
 	}
 
 	@Test
-	void responseToAChallengeShouldMarkItsSenderAsAlive() {
+	void nodeThatRespondsToAChallengeShouldBeMarkedAsAlive() {
 		Decoded.Challenge decoded = (Decoded.Challenge) this.format.newDecoder()
 			.decode(newChallenge(), newChallenge().length);
 		assertThat(receive(this.format.response(decoded, 4711, 1, false), "10.0.0.2"))

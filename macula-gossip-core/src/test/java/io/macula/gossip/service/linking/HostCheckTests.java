@@ -69,7 +69,7 @@ class HostCheckTests {
 	}
 
 	@Test
-	void floodOfIpLiteralsFromOneHostShouldNotDelayLookUpsForOtherHosts() throws Exception {
+	void whenOneHostAnnouncesAnIpLiteralManyTimesShouldStillLookUpOtherHosts() throws Exception {
 		for (int i = 0; i < MANY; i++) {
 			check("10.1.1.1", "10.0.0.66", false);
 		}

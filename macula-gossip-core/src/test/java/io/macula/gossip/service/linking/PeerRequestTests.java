@@ -113,7 +113,7 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void lostLinkToAMulticastMemberShouldBeReportedToOnlyTwoNodes() throws Exception {
+	void whenLinkIsLostShouldNotifyOnlyTwoNodesIfTheMemberAnnouncesByMulticast() throws Exception {
 		agreeOnAll();
 		this.learned.multicastReceived(this.links.get(9).node(), System.nanoTime());
 		this.exchange.down(this.links.get(9).node(), NodeDownReason.LINK_CLOSED);
