@@ -66,7 +66,7 @@ class LearnedPeersTests {
 	}
 
 	@Test
-	void unicastReplyShouldReplaceTheNextAnnouncementToThatMember() {
+	void whenMemberSendsAUnicastShouldSkipTheNextAnnouncementToThatMember() {
 		this.peers.review(List.of(member(2)), Set.of(), 0);
 		this.peers.unicastReceived(member(2).node());
 		assertThat(targets(0)).isEmpty();

@@ -75,7 +75,7 @@ class PeersTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void errorShouldNotBlameThePodSelectorIfTheKubernetesServiceOnceResolved() {
+	void errorShouldNotMentionThePodSelectorWhenAKubernetesServiceStopsResolving() {
 		this.peers.setLocalNode((peer) -> false, true);
 		this.names.put("gossip", List.of("10.0.0.1"));
 		this.peers.refresh();

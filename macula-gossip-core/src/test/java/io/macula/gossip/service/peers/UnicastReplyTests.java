@@ -72,7 +72,7 @@ class UnicastReplyTests extends AbstractPeersTests {
 			.contains(3);
 		assertThat(sent.subList(3, 50)).containsOnly(2);
 		assertThat(sent.subList(50, 100))
-			.as("datagrams per second from second 50: two announcements, and an occasional reply")
+			.as("after 50 s, the nodes send two announcements per second and an occasional reply")
 			.contains(3)
 			.allMatch((count) -> count <= 4);
 		assertThat(sent.stream().filter((count) -> count > 2)).hasSizeLessThan(8);
@@ -99,7 +99,7 @@ class UnicastReplyTests extends AbstractPeersTests {
 	}
 
 	@Test
-	void senderShouldGetADirectReplyWhenAnotherNodeSharesItsPeerAddress() {
+	void whenTwoNodesShareTheIpAddressOfAPeerShouldAlsoReplyToTheSourcePort() {
 		this.peers.refresh();
 		this.peers.answered(node(50000), at("10.0.0.9", 50000), 0);
 		this.peers.answered(node(50001), at("10.0.0.9", 50001), SECOND);
@@ -107,7 +107,7 @@ class UnicastReplyTests extends AbstractPeersTests {
 		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));
 		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 9 * SECOND);
 		assertThat(this.peers.targets(0))
-			.as("once only one node is active at 10.0.0.9, datagrams go only to the configured port")
+			.as("when a single node remains at 10.0.0.9, datagrams go only to the configured port")
 			.containsExactly(at("10.0.0.9", 7));
 	}
 
