@@ -41,7 +41,7 @@ class NetworkMonitorTests {
 	}
 
 	@Test
-	void monitorShouldPollAStableNetworkEarlyOnlyWhenWokenUp() throws Exception {
+	void whenNetworkIsStableShouldPollAheadOfScheduleOnlyAfterAWakeUpCall() throws Exception {
 		this.monitor.start();
 		for (int i = 0; i < 3; i++) {
 			this.monitor.wakeUp();
