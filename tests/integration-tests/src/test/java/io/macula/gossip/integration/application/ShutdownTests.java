@@ -85,7 +85,7 @@ class ShutdownTests {
 	}
 
 	@Test
-	void publishingAndEvictingShouldReportAProblemAfterTheNodeHasLeftTheCluster(CapturedOutput output) {
+	void publishingShouldFailAndEvictingShouldWarnAfterTheNodeHasLeftTheCluster(CapturedOutput output) {
 		ApplicationContext context = this.cluster.start("orders", Application.class, CACHES);
 		context.getBean(GossipClusterService.class).stop();
 		assertThat(context.getBean(ClusterEventPublisher.class).publish(new Note("late"))).failsWithin(Duration.ZERO)

@@ -136,7 +136,7 @@ class StandaloneTests {
 	}
 
 	@Test
-	void standalonePropertyShouldNotGrantLeadershipIfACustomServiceIgnoresIt(CapturedOutput output) {
+	void whenACustomServiceIgnoresStandaloneModeShouldNotLeadImmediately(CapturedOutput output) {
 		ApplicationContext context = this.cluster.startUnconnected("orders", OwnBuilder.class,
 				"macula.gossip.standalone=true");
 		assertThat(output).contains("the bean 'own' is not standalone");
