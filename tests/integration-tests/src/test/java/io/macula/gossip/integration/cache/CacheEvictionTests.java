@@ -75,7 +75,7 @@ class CacheEvictionTests {
 	}
 
 	@Test
-	void cacheShouldBeUnaffectedByOtherApplicationsAndByGracefulShutdowns() throws Exception {
+	void entryShouldStayCachedWhenAnotherApplicationClearsItsCacheOrAnInstanceShutsDown() throws Exception {
 		start("macula.gossip.cache.names=prices");
 		ApplicationContext billing = this.cluster.start("billing", Prices.class, "macula.gossip.cache.names=prices");
 		prices(this.here).get("a");
