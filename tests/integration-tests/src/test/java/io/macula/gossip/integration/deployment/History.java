@@ -124,8 +124,8 @@ final class History {
 	}
 
 	/**
-	 * Check when new leaders run the daily job. A new leader must run it once, unless it
-	 * has already run. Only runs since that leader joined the cluster count.
+	 * Check that a new leader runs the daily job once, unless the job has already run
+	 * since that leader joined the cluster.
 	 */
 	void assertTheDailyJobFollowedTheRule() {
 		List<Run> runs = new ArrayList<>();
