@@ -98,7 +98,7 @@ class HazelcastTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void startUpErrorShouldSuggestTurningOffHazelcastTcpIpJoin(CapturedOutput output) throws Exception {
+	void whenTcpIpJoinIsEnabledShouldFailAtStartUpAndSuggestTheFix(CapturedOutput output) throws Exception {
 		String file = file("network: { join: { tcp-ip: { enabled: true, member-list: [127.0.0.1] } } }");
 		assertThatThrownBy(() -> this.cluster.start("orders", Application.class, ENABLED, file))
 			.hasRootCauseInstanceOf(GossipConfigurationException.class);
