@@ -98,7 +98,7 @@ class LeaderIntegrationTests {
 	}
 
 	/**
-	 * Start an instance, and wait until it is a stable follower of the leader.
+	 * Start an instance, and wait until it has followed the given leader for 4 s.
 	 */
 	private Instance follower(Instance leader) {
 		Instance instance = this.cluster.launch(LEADER);

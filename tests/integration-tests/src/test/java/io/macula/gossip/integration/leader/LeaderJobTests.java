@@ -96,7 +96,7 @@ class LeaderJobTests {
 	}
 
 	@Test
-	void instanceWithAnUnreachableQuorumShouldNotPreventOthersFromLeading() {
+	void instanceWithMinimumNodesSetTooHighShouldNotPreventAnotherInstanceFromLeading() {
 		ApplicationContext laptop = this.cluster.start("orders", Jobs.class, LEADER,
 				"macula.gossip.leader.minimum-nodes=1000", "macula.gossip.interval=100ms");
 		awaitRuns(laptop, "construct");

@@ -133,7 +133,7 @@ class LeaderRuleTests {
 	}
 
 	@Test
-	void closingTheContextShouldWaitForAReactiveJobFromTheSameThread() {
+	void shutdownShouldWaitForAReactiveJobStartedByTheThreadThatClosesTheContext() {
 		ConfigurableApplicationContext context = start(Reactive.class, "only");
 		CompletableFuture<Long> job = context.getBean(Reactive.class).run().toFuture();
 		context.close();
