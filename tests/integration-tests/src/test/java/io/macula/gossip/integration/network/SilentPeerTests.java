@@ -125,7 +125,7 @@ class SilentPeerTests {
 	}
 
 	@Test
-	void eventPublishedBeforeAnyPeerRespondsShouldBeDeliveredOnceOneDoes(CapturedOutput output) {
+	void whenTheFirstPeerRespondsShouldDeliverAnEventThatWasPublishedEarlier(CapturedOutput output) {
 		start(this.first).getBean(ClusterEventPublisher.class).publish(new Ping(1)).join();
 		ApplicationContext late = start(this.second);
 		setPeers(this.first, this.second);
