@@ -79,7 +79,10 @@ class Prices(private val database: DatabaseClient) {
 
 }
 
-/** Each change waits for [mayCommit] after its write, and is rolled back if that is `false`. */
+/**
+ * Each price change writes to the database and then waits for [mayCommit]. The
+ * transaction is rolled back if [mayCommit] completes with `false`.
+ */
 @RestController
 class PriceController(
 	private val prices: Prices,
