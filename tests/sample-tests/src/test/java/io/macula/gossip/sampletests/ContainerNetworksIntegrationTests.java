@@ -105,7 +105,7 @@ class ContainerNetworksIntegrationTests {
 			List<String> seen = this.onBoth.seenOf(linkedOverLeft);
 			assertThat(seen).hasSize(2).last().isEqualTo(linkedOverLeft + " is up");
 			assertThat(seen.get(0))
-				.as("either a timeout or the node's name change closes a link on the disconnected network")
+				.as("a link on the disconnected network times out, or closes when the node changes its name")
 				.isIn(linkedOverLeft + " is down: STOPPED", linkedOverLeft + " is down: UNRESPONSIVE");
 		}
 	}

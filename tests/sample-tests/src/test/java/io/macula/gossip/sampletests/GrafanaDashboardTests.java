@@ -120,7 +120,7 @@ class GrafanaDashboardTests {
 	}
 
 	@Test
-	void dashboardShouldShowEveryPossibleResultOfAnAnnouncement() {
+	void dashboardShouldShowEveryValueOfTheResultLabelOfTheAnnouncementCounter() {
 		String queries = String.join("\n", this.dashboard.<List<String>>read("$..expr"));
 		Set<String> shown = new TreeSet<>();
 		labels(queries).filter((label) -> label.group(1).equals("result"))
