@@ -80,8 +80,11 @@ class MessageObservationsTests {
 		assertThat(last()).endsWith("outcome=refused}");
 	}
 
+	/**
+	 * Any further handler name is tagged as {@code handler=other}.
+	 */
 	@Test
-	void handlerTagShouldFallBackToOtherAfter100DistinctNames() throws Exception {
+	void handlerTagShouldBeLimitedTo100DistinctNames() throws Exception {
 		for (int i = 0; i < 101; i++) {
 			this.observations.call("default", NODE, "name" + i, () -> CompletableFuture.completedFuture(1));
 		}
