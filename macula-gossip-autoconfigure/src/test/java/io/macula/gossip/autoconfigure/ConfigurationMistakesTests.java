@@ -126,7 +126,7 @@ class ConfigurationMistakesTests {
 	}
 
 	@Test
-	void unresolvedPlaceholderShouldOnlyCauseAWarningInTests() {
+	void whenRunningInATestShouldWarnInsteadOfFailingOnAnUnresolvedPlaceholder() {
 		assertThat(warnings(properties("secret=${UNSET}").withInitializer(
 				(context) -> new QuietTestsContextCustomizerFactory().createContextCustomizer(getClass(), List.of())
 					.customizeContext(context, null))))

@@ -106,7 +106,7 @@ class GossipConfigurationFailureAnalyzerTests {
 	}
 
 	@Test
-	void nameThatIsInvalidInErlangShouldBeReported(CapturedOutput output) {
+	void whenNodeNameIsInvalidInErlangShouldReportIt(CapturedOutput output) {
 		run("--macula.gossip.node-name=\u0142@127.0.0.1");
 		assertThat(output).contains("Configuration property 'macula.gossip.node-name'")
 			.contains("@127.0.0.1' cannot be used for links", "ISO 8859-1")
