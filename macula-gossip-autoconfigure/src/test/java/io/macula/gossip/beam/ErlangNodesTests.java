@@ -74,8 +74,12 @@ class ErlangNodesTests {
 		awaitLinks(jvm, ElixirCluster.ELIXIR, SECOND, THIRD);
 	}
 
+	/**
+	 * The node is configured as {@code shop@127.0.0.1}, but its real name is
+	 * {@code shop@127.0.0.2}.
+	 */
 	@Test
-	void jvmShouldStayLinkedToAnErlangNodeConfiguredUnderAnotherAddress(CapturedOutput output) throws Exception {
+	void whenErlangNodeNameDiffersFromTheConfiguredNameShouldStayLinked(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext jvm = start("macula.gossip.erlang-nodes=shop@127.0.0.1");
 		List<Object> downs = new CopyOnWriteArrayList<>();
 		NodeName realName = NodeName.of("shop@127.0.0.2");
