@@ -82,7 +82,7 @@ class EvictionQueuesTests {
 	}
 
 	@Test
-	void receiverShouldEvictAllKeysOfAClassWhenTheSenderDeclaresDifferentFields() throws InterruptedException {
+	void whenKeyClassHasDifferentFieldsOnTheSenderShouldEvictAllKeysOfThatClass() throws InterruptedException {
 		record Sku(String name, int size) {
 		}
 		Cache cache = new ConcurrentMapCache("prices");
@@ -95,7 +95,7 @@ class EvictionQueuesTests {
 	}
 
 	@Test
-	void receiverShouldEvictAllKeysOfAClassWhenOnlyTheSenderDeclaresItAsARecord() throws InterruptedException {
+	void whenKeyClassIsARecordOnlyOnTheSenderShouldEvictAllKeysOfThatClass() throws InterruptedException {
 		class Sku {
 
 		}

@@ -33,7 +33,8 @@ class NativeImageAdviceTests {
 
 		public static void main(String[] arguments) throws InterruptedException {
 			// This record overrides equals() to simulate a missing reflection hint. In a
-			// native image, the library treats both cases alike.
+			// native image, the library treats such a record like a record without a
+			// hint.
 			record Sku(int number) {
 
 				@Override
