@@ -198,7 +198,7 @@ class BeamInteropTests {
 
 	@ParameterizedTest(name = "{0}")
 	@ValueSource(strings = { "", "hush" })
-	void statusShouldRecommendHiddenFalseWhenTheBeamNodeDoesNotReconnect(String secret) throws Exception {
+	void whenBeamNodeDoesNotReconnectShouldSuggestDisablingTheHiddenSetting(String secret) throws Exception {
 		GossipClusterService other = other(Protocol.MACULA);
 		other.start();
 		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM.toString(), settings(Protocol.MACULA, secret))) {
