@@ -74,7 +74,7 @@ class ElectionLoopTests {
 	}
 
 	@Test
-	void nodeShouldNotifyItsPreviousCandidateBeforeVotingForAnother() {
+	void nodeShouldChangeItsVoteOnlyAfterItsPreviousCandidateHasResponded() {
 		start(2, A, B);
 		this.responses.put(A, claim(1, false, A));
 		this.responses.put(B, claim(2, false, A));
@@ -146,9 +146,13 @@ class ElectionLoopTests {
 		assertThat(this.debug).isEmpty();
 	}
 
+	/**
+	 * The warning suggests keep-alive if the instance has been ready, and otherwise says
+	 * that the instance has never been ready.
+	 */
 	@ParameterizedTest
 	@CsvSource({ "true,keep-alive,never been ready", "false,never been ready,keep-alive" })
-	void warningAboutASkippedStartUpTaskShouldSayIfTheInstanceWasNeverReady(boolean wasReady, String advice,
+	void whenAStartUpTaskNeverRanShouldWarnWithAdviceThatDependsOnReadiness(boolean wasReady, String advice,
 			String other) {
 		start(1);
 		given(this.cluster.hasBeenReady()).willReturn(wasReady);

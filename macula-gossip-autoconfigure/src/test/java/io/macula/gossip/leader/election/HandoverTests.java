@@ -19,7 +19,7 @@ class HandoverTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void runningJobShouldDelayHandoverOnlyIfTheSuccessorIsAnOlderRelease(boolean reportsJobs) {
+	void leaderShouldKeepLeadingUntilItsJobEndsOnlyIfTheSuccessorRunsAnOlderRelease(boolean reportsJobs) {
 		JobState jobs = new JobState();
 		Election election = new Election(NodeName.of("a@host"), "",
 				new ElectionSettings(true, 1, Duration.ZERO, Duration.ofHours(1), Duration.ofHours(1)), jobs,

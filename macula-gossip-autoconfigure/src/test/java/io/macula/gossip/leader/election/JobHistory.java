@@ -162,9 +162,9 @@ final class JobHistory {
 	}
 
 	/**
-	 * Return whether a leader lacked the job during the given period. Followers then log
-	 * that fact instead of reporting each missed run. Each term of leadership is extended
-	 * by 2 s, because followers notice its end late.
+	 * Return whether any leader in the given period did not declare the job. Followers
+	 * then log that the leader lacks the job, instead of reporting each missed run. A
+	 * leader counts for 2 s after its term ends, because followers notice the end late.
 	 */
 	private boolean leaderLackedJob(SimulatedJob job, long from, long to) {
 		for (Term term : this.terms) {

@@ -87,7 +87,7 @@ class JobSimulationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true,20000,1", "false,0,0" })
-	void newLeaderShouldDelayAnUnfinishedJobOnlyIfItsPredecessorLeftGracefully(boolean left, long skipped,
+	void newLeaderShouldDelayAnUnfinishedJobOnlyIfThePreviousLeaderLeftGracefully(boolean left, long skipped,
 			int warnings) {
 		SimulatedJob export = new SimulatedJob("export", SimulatedJob.Kind.CRON, 2_000, 600_000);
 		SimulatedInstance leader = start(export);
@@ -160,7 +160,7 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void followerShouldNotWarnWhenItStopsBeforeRunningANewStartUpTask() {
+	void followerShouldNotWarnWhenItStopsWithoutRunningAStartUpTaskThatTheLeaderLacks() {
 		start();
 		SimulatedInstance added = start(TASK);
 		added.node.stop();

@@ -55,7 +55,7 @@ class NodeDownSimulationTests {
 	}
 
 	@Test
-	void newLeaderShouldHandleEarlierDownEventsOnlyForNodesStillDown() {
+	void newLeaderShouldHandleQueuedNodeDownEventsOnlyForNodesThatAreStillDown() {
 		List<SimulatedInstance> all = start(new Random(0), 3, 4);
 		all.get(3).node.side = 1;
 		this.application.kill(all.get(0));
@@ -70,7 +70,7 @@ class NodeDownSimulationTests {
 	}
 
 	@Test
-	void followerShouldWarnAboutACrashThatTheNewLeaderNeverSaw() {
+	void followerShouldWarnAboutANodeThatCrashedBeforeTheNewLeaderJoined() {
 		List<SimulatedInstance> all = start(new Random(0), 1, 2);
 		all.get(1).node.toggleReadiness();
 		this.application.kill(all.get(0));
