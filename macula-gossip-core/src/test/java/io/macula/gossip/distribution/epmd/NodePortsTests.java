@@ -32,7 +32,7 @@ class NodePortsTests {
 	private static final byte[] UNKNOWN = { EpmdProtocol.PORT2_RESP, EpmdProtocol.REFUSED };
 
 	@Test
-	void portLookUpsOnOneHostShouldReuseEpmdsListOfNames() throws Exception {
+	void lookUpsOnTheSameHostShouldUseTheCachedNameList() throws Exception {
 		try (ScriptedPeer epmd = answering(A, names("name a at port 4321", "name b at port 4322", "name c at port 1"),
 				UNKNOWN)) {
 			NodePorts ports = ports(epmd);
