@@ -74,7 +74,7 @@ class FrameWriterTests {
 	}
 
 	@Test
-	void writerShouldBeAvailableToAnotherThreadAfterWritingItsQueuedFrames() throws Exception {
+	void claimShouldSucceedOnlyWhenFramesAreQueuedAndTheWriterIsUnclaimed() throws Exception {
 		FrameWriter writer = new FrameWriter(this.frames, this.packets, 0, true);
 		for (int size = 1; size <= 2; size++) {
 			assertThat(writer.claim()).as("claim() returns false while there are no frames to write").isFalse();

@@ -103,6 +103,9 @@ class OutgoingFramesTests {
 		assertThat(frames.offerControl(new byte[0])).isFalse();
 	}
 
+	/**
+	 * A state frame carries a value of which the receiver needs only the latest version.
+	 */
 	@Test
 	void newStateFrameShouldReplaceAQueuedFrameWithTheSameName() throws Exception {
 		for (int i = 0; i < 100; i++) {
@@ -237,7 +240,7 @@ class OutgoingFramesTests {
 	}
 
 	@Test
-	void controlFramesShouldUseTheBudgetOfAllLinksOnceThePerLinkQuotaIsUsedUp() throws Exception {
+	void whenLinkQuotaIsExhaustedShouldUseSharedMemoryForControlFrames() throws Exception {
 		ByteBudget control = new ByteBudget(2 * 1024 * 1024);
 		OutgoingFrames one = new OutgoingFrames(10, 64 * 1024 * 1024, this.memory.account(), control.account());
 		int accepted = fillWithControl(one, new byte[1024 - FRAME]);
