@@ -73,6 +73,10 @@ class HostileHandshakeTests {
 		assertThatFails(handshake, Reason.MISSING_FLAGS, "OTP 25: MAP_TAG, BIG_CREATION");
 	}
 
+	/**
+	 * {@code MANDATORY_25_DIGEST} is a single flag that stands for all the flags that OTP
+	 * 25 requires.
+	 */
 	@Test
 	void handshakeShouldAcceptTheOtp25DigestFlagInPlaceOfMandatoryFlags() throws Exception {
 		MemoryPeer peer = new MemoryPeer();
