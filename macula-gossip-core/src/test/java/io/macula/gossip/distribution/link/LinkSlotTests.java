@@ -41,7 +41,7 @@ class LinkSlotTests {
 	}
 
 	@Test
-	void simultaneousConnectionFromAnErlangNodeWithALowerNameShouldBeRejected() {
+	void whenErlangNodeNameSortsBeforeOursShouldRefuseIncomingConnection() {
 		assertThat(this.slot.isFreeFor(this.slow, LESSER, SELF, 0)).isFalse();
 	}
 
@@ -83,12 +83,12 @@ class LinkSlotTests {
 	}
 
 	@Test
-	void dialShouldNotWaitTwiceForAnIncomingHandshake() {
+	void whenDialHasBegunShouldNotWaitForAnEarlierIncomingHandshake() {
 		assertThat(this.slot.isBlocked(this.dial)).isFalse();
 	}
 
 	@Test
-	void simultaneousDialShouldWaitWhenTheRemoteJavaNodesNameSortsFirst() {
+	void whenJavaNodeNameSortsBeforeOursShouldDelayAuthenticatingOurDial() {
 		assertThat(this.slot.registerIncoming(new IncomingHandshake(LESSER.name()), SELF, TimeUnit.SECONDS.toNanos(1)))
 			.isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
 		assertThat(this.slot.mustDelayAuthentication(this.dial, LESSER_JAVA, SELF)).isTrue();

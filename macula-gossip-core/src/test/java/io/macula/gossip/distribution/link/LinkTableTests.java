@@ -76,7 +76,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void outgoingConnectionShouldWinASimultaneousConnectWhenOurNameSortsLast() throws Exception {
+	void whenBothNodesDialAndOurNameSortsLastShouldKeepTheOutgoingConnection() throws Exception {
 		Dial dial = startDial(LESSER);
 		assertThat(this.table.registerIncoming(new IncomingHandshake(LESSER))).isEqualTo(HandshakeStatus.NOK);
 		assertThat(dial.isCancelled()).isFalse();
@@ -117,7 +117,7 @@ class LinkTableTests {
 	}
 
 	@Test
-	void incomingConnectionShouldWinASimultaneousConnectWhenOurNameSortsFirst() throws Exception {
+	void whenBothNodesDialAndOurNameSortsFirstShouldKeepTheIncomingConnection() throws Exception {
 		Dial dial = startDial(GREATER);
 		IncomingHandshake incoming = new IncomingHandshake(GREATER);
 		assertThat(this.table.registerIncoming(incoming)).isEqualTo(HandshakeStatus.OK_SIMULTANEOUS);
@@ -147,8 +147,12 @@ class LinkTableTests {
 		assertThat(this.events.next()).isEqualTo("up z@host hidden");
 	}
 
+	/**
+	 * The local node has abandoned its dial, because it expects the remote node to
+	 * connect instead.
+	 */
 	@Test
-	void dialShouldFailWhenItYieldsToAConnectionThatNeverArrives() throws Exception {
+	void whenExpectedIncomingConnectionNeverArrivesShouldReportTheDialAsFailed() throws Exception {
 		Dial dial = startDial(GREATER);
 		this.table.yield(dial);
 		this.table.expire(dial, ConnectFailure.of("for the test"));
