@@ -47,7 +47,7 @@ class BeamSignalTests {
 	}
 
 	@Test
-	void monitoringAnUnregisteredNameShouldYieldANoprocError() throws Exception {
+	void monitoringAnUnregisteredNameShouldReportNoSuchProcess() throws Exception {
 		assertThat(monitor("{nobody, 'java@127.0.0.1'}"))
 			.matches("\\{'DOWN',#Ref<.*>,process,\\{nobody,'java@127\\.0\\.0\\.1'},noproc}");
 	}
@@ -66,7 +66,7 @@ class BeamSignalTests {
 	}
 
 	@Test
-	void monitoringOrLinkingToAnUnknownPidShouldYieldANoprocError() throws Exception {
+	void monitoringOrLinkingToAnUnknownPidShouldReportNoSuchProcess() throws Exception {
 		assertThat(monitor(UNKNOWN_PID)).contains(",noproc}");
 		this.beam.eval("process_flag(trap_exit, true)");
 		this.beam.eval("link(" + UNKNOWN_PID + ")");

@@ -67,7 +67,7 @@ class CrossingConnectionsTests {
 	}
 
 	@Test
-	void simultaneousDialsShouldFormOneLinkWhenTheAlphabeticallyFirstNodeIsAnsweredFirst() throws Exception {
+	void whenNodeWithLowerNameGetsItsResponseFirstShouldFormOneLink() throws Exception {
 		try (TestNode lesser = start(LESSER); Relay fromGreater = new Relay(lesser.node().port())) {
 			cross(lesser, fromGreater);
 			this.fromLesser.back().open();
@@ -76,7 +76,7 @@ class CrossingConnectionsTests {
 	}
 
 	@Test
-	void simultaneousDialsShouldFormOneLinkWhenTheAlphabeticallyLastNodeIsAnsweredFirst() throws Exception {
+	void whenNodeWithHigherNameGetsItsResponseFirstShouldFormOneLink() throws Exception {
 		try (TestNode lesser = start(LESSER); Relay fromGreater = new Relay(lesser.node().port())) {
 			cross(lesser, fromGreater);
 			fromGreater.back().open();

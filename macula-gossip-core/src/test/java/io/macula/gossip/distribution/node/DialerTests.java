@@ -42,7 +42,7 @@ class DialerTests {
 	}
 
 	@Test
-	void dialerShouldGiveLowestPriorityToNodesExpectedToConnectFirst() throws Exception {
+	void whenRemoteNodeIsExpectedToOpenTheConnectionShouldDialThatNodeLast() throws Exception {
 		DistributionLimits limits = DistributionLimits.defaults();
 		DistributionLimits one = new DistributionLimits(limits.frameBytes(), limits.queuedFrames(),
 				limits.queuedBytes(), limits.incomingBytes(), limits.outgoingBytes(), limits.links(), 1,

@@ -92,7 +92,7 @@ class ForwardedCallTests {
 	}
 
 	@Test
-	void shouldAcceptResponseFromNodeOtherThanTheCalledNode() throws Exception {
+	void callShouldSucceedWhenTheResponseComesFromAThirdNode() throws Exception {
 		CompletableFuture<Term> answer = this.java.node()
 			.call(NodeName.of(CALLER.name()), "server", Term.of(7), Duration.ofSeconds(30));
 		ControlMessage message = this.caller.read();

@@ -67,7 +67,7 @@ class LibeiLinkTests {
 	}
 
 	@Test
-	void abandonedCallShouldSendNoSignalToALibeiNode() throws Exception {
+	void whenCallTimesOutOrIsCancelledShouldSendNothingMoreToTheLibeiNode() throws Exception {
 		assertThat(this.java.node().call(C, "server", Term.of(7), Duration.ofMillis(50)))
 			.failsWithin(Duration.ofSeconds(10))
 			.withThrowableThat()

@@ -86,12 +86,13 @@ class LinkCapTests {
 	}
 
 	/**
-	 * The node under test accepts both a secret cookie and the public cookie. This setup
-	 * occurs while an open cluster migrates to a secret. Only users of the public cookie
-	 * must connect from the address in their name.
+	 * The node under test accepts both a secret cookie and the publicly known default
+	 * cookie. This setup occurs while an open cluster migrates to a secret. A node that
+	 * uses the default cookie must connect from the address in its node name. A node that
+	 * uses the secret cookie may connect from any address.
 	 */
 	@Test
-	void defaultCookieShouldNotAdmitANodeNamedAfterAnotherHost() throws Exception {
+	void nodeWithTheDefaultCookieShouldBeRefusedWhenItsNameDoesNotMatchItsAddress() throws Exception {
 		Cookies both = new Cookies(List.of(TestNode.COOKIE), List.of(Cookie.WELL_KNOWN));
 		try (TestNode a = TestNode.start(this.epmdPort, "a@127.0.0.1", (options) -> options.cookies(both));
 				TestNode guest = startPeer("guest@127.0.0.1", Cookie.WELL_KNOWN);

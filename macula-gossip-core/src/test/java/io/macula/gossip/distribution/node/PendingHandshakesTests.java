@@ -156,7 +156,7 @@ class PendingHandshakesTests {
 		assertThat(this.permits.tryAcquire(from("10.0.0.4"))).isTrue();
 		assertThat(this.permits.tryAcquire(from("10.0.0.5"))).isTrue();
 		assertThat(this.permits.tryAcquire(from("10.0.0.6")))
-			.as("a new address takes a permit from an address that holds two permits")
+			.as("a new address is admitted by evicting a connection of the busiest address")
 			.isTrue();
 		assertThat(this.permits.tryAcquire(from("10.0.0.7"))).isFalse();
 	}
