@@ -287,9 +287,10 @@ class ClientLibraryTests {
 		private final AtomicReference<Mono<Route>> nextRefresh = new AtomicReference<>(Mono.empty());
 
 		/**
-		 * Return a route locator that lets a test delay the next route refresh. It uses
-		 * one of Gateway's own classes. A custom class would make the starter repeat each
-		 * HeartbeatEvent, which could hide stale routes.
+		 * Return a route locator that lets a test delay the next route refresh. The
+		 * locator must be one of Gateway's own classes. If the starter finds a custom
+		 * locator class, it repeats each HeartbeatEvent, and the extra refreshes could
+		 * hide stale routes.
 		 */
 		@Bean
 		RouteLocator slowRoutes() {

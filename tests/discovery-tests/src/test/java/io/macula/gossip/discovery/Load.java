@@ -54,7 +54,7 @@ final class Load implements AutoCloseable {
 
 	/**
 	 * Wait until exactly the instances with the given labels answer. The check covers the
-	 * latest 100 calls, which must all be new.
+	 * latest 100 calls, which must all have been recorded after the wait began.
 	 */
 	void awaitAnswersOnlyFrom(String... labels) {
 		int start = outcomes().size();
