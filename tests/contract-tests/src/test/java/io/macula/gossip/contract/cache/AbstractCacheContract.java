@@ -153,8 +153,12 @@ abstract class AbstractCacheContract {
 			.allMatch((line) -> line.contains("opens jdk.net to io.macula.gossip.autoconfigure;"));
 	}
 
+	/**
+	 * While the cache writer deletes a row, a remote eviction clears the cache and a
+	 * reader loads the old value again.
+	 */
 	@Test
-	void whenCacheIsClearedDuringAWriteThroughDeleteShouldDropTheOldRow() {
+	void staleValueLoadedDuringAWriteThroughDeleteShouldNotStayCached() {
 		for (Way way : List.of(Way.CACHE_EVICT, Way.CLUSTER_EVICT)) {
 			assertDropsRowLoadedDuring("delete", (cache) -> way.evict(this.receiver.context, cache, "a"));
 		}
@@ -262,9 +266,13 @@ abstract class AbstractCacheContract {
 		});
 	}
 
+	/**
+	 * While the cache writer updates a row, a remote eviction clears the cache and a
+	 * reader loads the old value again.
+	 */
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenCacheIsClearedDuringAWriteThroughPutShouldDropTheOldRow(boolean transactionAware) {
+	void staleValueLoadedDuringAWriteThroughPutShouldNotStayCached(boolean transactionAware) {
 		assertDropsRowLoadedDuring("write", (cache) -> TestTransactions.commit(() -> this.receiver.changes()
 			.put(transactionAware ? new TransactionAwareCacheDecorator(cache) : cache, "a")));
 	}

@@ -117,7 +117,7 @@ class CacheAdviceContractTests {
 	}
 
 	@Test
-	void newInstanceShouldNotReportEvictionsSentBeforeItJoinedAsMissed(CapturedOutput output) {
+	void whenAnInstanceJoinsAfterAnEvictionShouldNotLogAMissedEviction(CapturedOutput output) {
 		this.cluster.start(WithoutAnnotations.class, this.cluster::control, "macula.gossip.cache.names=prices")
 			.getBean(ClusterCaches.class)
 			.evict("prices", "a");

@@ -82,7 +82,7 @@ class CacheTransactionContractTests {
 
 	@ParameterizedTest
 	@MethodSource("ways")
-	void cachesShouldBeAsFreshAfterATransactionAsInPlainSpring(Way way, String cache) {
+	void readAfterATransactionShouldBeFreshWheneverItIsFreshInPlainSpring(Way way, String cache) {
 		List<Call> fresh = Call.all().filter((call) -> isFreshAfter(call, way, cache, List.of(this.plain))).toList();
 		assertThat(fresh).contains(new Call(Outcome.ROLLBACK, Propagation.REQUIRES_NEW, Outcome.COMMIT, true))
 			.allMatch((call) -> isFreshAfter(call, way, cache, List.of(this.sender, this.receiver)));

@@ -39,8 +39,12 @@ class DirectCacheContractTests extends AbstractCacheContract {
 				(meanwhile) -> this.receiver.cache(subject).get("a", Executors.callable(meanwhile, "old")));
 	}
 
+	/**
+	 * While {@code Cache.put} writes a row, a remote eviction clears the cache and a
+	 * reader loads the old value again.
+	 */
 	@Test
-	void whenCacheIsClearedDuringAWriteThroughPutShouldNotCacheTheOldRow() {
+	void staleValueLoadedDuringADirectWriteThroughPutShouldNotStayCached() {
 		assertDropsRowLoadedDuring("write", (cache) -> cache.put("a", "new"));
 	}
 
