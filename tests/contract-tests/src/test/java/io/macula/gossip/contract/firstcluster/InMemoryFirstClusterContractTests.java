@@ -168,6 +168,10 @@ class InMemoryFirstClusterContractTests {
 					.contains(variable(name))));
 	}
 
+	/**
+	 * A configuration file and the environment both set a variable such as
+	 * {@code MACULA_GOSSIP_SECRET}, and only differing values cause the log message.
+	 */
 	@ParameterizedTest
 	@CsvSource(quoteCharacter = '`', textBlock = """
 			SECRET,        hush,                hush,                0
@@ -179,7 +183,7 @@ class InMemoryFirstClusterContractTests {
 			PORT,          45900 # a comment,   45900,               0
 			SECRET,        hush,                another,             1
 			""")
-	void variableInAFileShouldBeReportedAsIgnoredUnlessItsValueIsExported(String variable, String inFile,
+	void whenFileAndEnvironmentDisagreeShouldLogThatTheFileEntryIsIgnored(String variable, String inFile,
 			String exported, int lines, CapturedOutput output) {
 		withVariable(variable, exported, Map.of("MACULA_GOSSIP_" + variable, inFile)).run((context) -> {
 			assertThat(context).hasNotFailed();
