@@ -53,8 +53,8 @@ import org.springframework.web.service.annotation.PostExchange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the different callers of a {@link LeaderOnly} method. A call that runs on no
- * instance must be logged.
+ * Tests the different callers of a {@link LeaderOnly} method. If every instance skips a
+ * call, the starter must log that the call was skipped.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class JobCallerContractTests {
@@ -106,7 +106,7 @@ class JobCallerContractTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void deferredNodeDownEventShouldBeDroppedOnceTheNodeHasRestarted(boolean survivorLeads, CapturedOutput output) {
+	void whenANodeRestartsBeforeTheElectionShouldDropItsPendingDownEvent(boolean survivorLeads, CapturedOutput output) {
 		ApplicationContext first = start(Application.class);
 		ApplicationContext second = start(Departures.class);
 		NodeName name = Cluster.service(first).getNodeName();
@@ -146,8 +146,12 @@ class JobCallerContractTests {
 				.containsExactlyInAnyOrder("message", "request", "exchange", "handler"));
 	}
 
+	/**
+	 * A new leader starts a catch-up run to replace the first run of a job, which the
+	 * instance skipped before it was elected.
+	 */
 	@Test
-	void leaderShouldWarnWhenAnotherJobsCallOverlapsACatchUpRun(CapturedOutput output) throws Exception {
+	void whenAJobCallsAnotherJobThatIsCatchingUpShouldSkipTheCallAndWarn(CapturedOutput output) throws Exception {
 		ApplicationContext leader = start(Slow.class);
 		Slow job = leader.getBean(Slow.class);
 		try {

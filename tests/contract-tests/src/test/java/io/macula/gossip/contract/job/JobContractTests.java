@@ -89,6 +89,10 @@ class JobContractTests {
 		assertThat(Warnings.in(output)).isEmpty();
 	}
 
+	/**
+	 * The new leader must skip a delayed cron call that the old leader has already run,
+	 * but must still run the method when application code calls it.
+	 */
 	@Test
 	void whenACronCallIsLateInAHandoverShouldSkipItButNotADirectCall() {
 		withEnoughLeadTime(this::handOverWithALateCall);

@@ -99,6 +99,10 @@ class JobShutdownContractTests {
 		assertThat(this.successor.overlapped).isFalse();
 	}
 
+	/**
+	 * A start-up task is a leader-only method that plain Spring would run once at
+	 * start-up, such as a listener for {@link ApplicationReadyEvent}.
+	 */
 	@ParameterizedTest
 	@ValueSource(classes = { StartUpTask.class, StartUpTaskThatCallsAJob.class })
 	void shutdownShouldInterruptAStartUpTaskWithoutWaitingForTheTimeout(Class<?> application) {

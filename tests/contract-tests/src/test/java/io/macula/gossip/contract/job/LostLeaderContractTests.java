@@ -61,7 +61,7 @@ class LostLeaderContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "annotation", "interface" })
-	void successorShouldRunLeaderOnlyListenersWhenAFirewallHidesTheLeadersCrash(String listener) throws Exception {
+	void whenLeaderCrashesBehindAFirewallShouldRunListenersOnTheNewLeader(String listener) throws Exception {
 		ApplicationProcess leader = start(1, listener);
 		ApplicationProcess follower = start(2, listener);
 		awaitPortOfLeader(follower);
