@@ -7,7 +7,8 @@ import java.util.List;
 import org.springframework.core.io.ClassPathResource;
 
 /**
- * A line of {@code settings.txt}.
+ * One test case from {@code settings.txt}: a setting to test, and any further settings
+ * that it needs.
  */
 record Row(String kind, List<String> words) {
 

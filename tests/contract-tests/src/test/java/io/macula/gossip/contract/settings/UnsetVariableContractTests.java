@@ -123,8 +123,12 @@ class UnsetVariableContractTests {
 					.withMessageContainingAll("environment", "PRODUCTION_VALUE"));
 	}
 
+	/**
+	 * Such a variable takes effect in {@code discovery.health-group}, but makes start-up
+	 * fail in {@code leader.enabled}.
+	 */
 	@Test
-	void variableFromAPlaceholderConfigurerShouldTakeEffectOrFailStartUp() throws Exception {
+	void variableFromAPlaceholderConfigurerShouldNotBeSilentlyIgnored() throws Exception {
 		load(WithALateVariable.class,
 				Stream.of("macula.gossip.discovery.health-group=${GROUP}",
 						"management.endpoint.health.group.serving.include=ping"),
