@@ -56,7 +56,8 @@ abstract class AbstractValueContract {
 	private final Cluster cluster = Cluster.inMemory();
 
 	/**
-	 * Each route has its own sender, because a sender warns only once about a type.
+	 * The sending application for each {@link Route}. Routes cannot share a sender,
+	 * because an application warns only once about each value type.
 	 */
 	private final Map<Route, ApplicationContext> senders = new EnumMap<>(Route.class);
 
@@ -104,9 +105,9 @@ abstract class AbstractValueContract {
 		List<String> results = new ArrayList<>();
 		for (Route route : Route.values()) {
 			String actual = send(SAMPLES.get(name), route, output);
-			// A response needs a warning only if data would be lost silently. Its sender
-			// cannot check more, because it does not know the caller's target type. So
-			// accept these results in place of a warning.
+			// The sender of a response does not know which type the caller expects, so it
+			// warns only if data would be lost silently. For a response, accept the
+			// following results even if values.csv expects a warning.
 			boolean noWarningNeeded = route == Route.RESPONSE
 					&& Set.of("lost", "equal", "only the receiver warns").contains(actual);
 			results.add((noWarningNeeded && expected.equals("warns")) ? expected : actual);
