@@ -66,7 +66,7 @@ class SpiedBeansTests {
 	class WithAnElection {
 
 		@Test
-		void instanceShouldStillLeadAndYieldWhenTheLeadershipBeanIsASpy(@Autowired Leadership leadership,
+		void spiedLeadershipBeanShouldStillAcquireAndYieldLeadership(@Autowired Leadership leadership,
 				@Autowired Application application) {
 			Awaitility.await().during(Duration.ofSeconds(1)).until(leadership::isLeader);
 			Awaitility.await().untilAsserted(() -> assertThat(application.seen()).containsExactly("granted"));

@@ -81,8 +81,9 @@ class ThreadContractTests {
 			ApplicationContext second = cluster.start(Observers.class, properties);
 			become("ann", loader("plug-in"));
 			observeCallback("RPC", () -> {
-				// The RPC must still be pending when the callback is added, so restart
-				// the node. Only a starting node waits for an unconnected target.
+				// The RPC must still be pending when the callback is added. Restart the
+				// node, because an RPC waits for an unconnected target node only while
+				// the calling node is starting.
 				Cluster.service(first).stop();
 				Cluster.service(first).start();
 				return first.getBean(ErlangRpc.class)
