@@ -21,8 +21,9 @@ final class SoakHost implements AutoCloseable {
 
 	/**
 	 * Longest stall that is ignored, in milliseconds. A stall is a period in which the
-	 * process did not run. The process records the end of a deliberate pause slightly
-	 * late. That small delay must not count as a stall during the next fault.
+	 * process did not run. When the test pauses the process, the process records the end
+	 * of that pause slightly late. Without this threshold, the delay would count as a
+	 * stall during the next fault.
 	 */
 	private static final int MAX_IGNORED_STALL_MILLIS = 100;
 
