@@ -19,12 +19,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.CallException;
+import io.macula.gossip.Encryption;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.fixture.TestCluster;
+import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Stopwatch;
@@ -35,6 +38,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -51,6 +57,8 @@ class StopTests {
 
 	private static final Duration MAX_STOP_TIME = Duration.ofSeconds(1);
 
+	private static final int MEGABYTE = 1024 * 1024;
+
 	private static final NodeName B = NodeName.of("b@127.0.0.1");
 
 	private final TestCluster cluster = new TestCluster();
@@ -66,15 +74,24 @@ class StopTests {
 		this.cluster.close();
 	}
 
-	@Test
-	void stopShouldFinishRunningCallsAndRejectQueuedCalls() throws Exception {
-		startLinkedNodes();
+	/**
+	 * A stopping node has only 0.5 s to deliver a response. A busy machine cannot encrypt
+	 * a megabyte in that time, so the encrypted response is smaller.
+	 */
+	static List<Arguments> responses() {
+		return List.of(Arguments.of(Encryption.OFF, MEGABYTE), Arguments.of(Encryption.REQUIRED, 32 * 1024));
+	}
+
+	@ParameterizedTest
+	@MethodSource("responses")
+	void stopShouldFinishRunningCallsAndRejectQueuedCalls(Encryption encryption, int responseSize) throws Exception {
+		startLinkedNodes(encryption);
 		CountDownLatch begun = new CountDownLatch(1);
 		CountDownLatch handlerReleased = new CountDownLatch(1);
 		this.b.getMessenger().register("server", (message) -> {
 			begun.countDown();
 			handlerReleased.await();
-			return new byte[1 << 20];
+			return new byte[responseSize];
 		});
 		CompletableFuture<byte[]> first = call("server", 1, byte[].class);
 		CompletableFuture<byte[]> second = call("server", 2, byte[].class);
@@ -86,7 +103,7 @@ class StopTests {
 		Awaitility.await("stop() waits for the running handler")
 			.until(() -> stop.getState() == Thread.State.TIMED_WAITING);
 		handlerReleased.countDown();
-		assertThat(first.get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
+		assertThat(first.get(10, TimeUnit.SECONDS)).hasSize(responseSize);
 		assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> second.get(10, TimeUnit.SECONDS))
 			.havingCause()
 			.isInstanceOfSatisfying(CallException.class,
@@ -95,19 +112,21 @@ class StopTests {
 		stop.join();
 		this.b.start();
 		Awaitility.await("the restarted node is linked again").until(() -> this.a.getConnected().contains(B));
-		assertThat(call("server", 3, byte[].class).get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
+		assertThat(call("server", 3, byte[].class).get(10, TimeUnit.SECONDS)).hasSize(responseSize);
 	}
 
-	@Test
-	void runningCallShouldGetAResponseWhenTheCalledNodeStopsUnderLoad() throws Exception {
-		startLinkedNodes();
+	@ParameterizedTest
+	@MethodSource("responses")
+	void runningCallShouldGetAResponseWhenTheCalledNodeStopsUnderLoad(Encryption encryption, int responseSize)
+			throws Exception {
+		startLinkedNodes(encryption);
 		Semaphore begun = new Semaphore(0);
 		Semaphore handlerReleased = new Semaphore(0);
 		this.b.getMessenger().register("sink", (message) -> null);
 		this.b.getMessenger().register("server", (message) -> {
 			begun.release();
 			handlerReleased.acquire();
-			return new byte[1 << 20];
+			return new byte[responseSize];
 		});
 		AtomicBoolean finished = new AtomicBoolean();
 		AtomicBoolean flooding = new AtomicBoolean();
@@ -139,7 +158,7 @@ class StopTests {
 				Awaitility.await("stop() waits for the running handler")
 					.until(() -> stop.getState() == Thread.State.TIMED_WAITING);
 				handlerReleased.release();
-				assertThat(call.get(10, TimeUnit.SECONDS)).hasSize(1 << 20);
+				assertThat(call.get(10, TimeUnit.SECONDS)).hasSize(responseSize);
 				stop.join();
 				flooding.set(false);
 				Awaitility.await("the stopped node is detected as down")
@@ -153,6 +172,18 @@ class StopTests {
 			handlerReleased.release();
 			sender.join();
 		}
+	}
+
+	@Test
+	@Tag("alone")
+	void stoppingNodeShouldDeliverALargeEncryptedResponse() throws Exception {
+		stopShouldFinishRunningCallsAndRejectQueuedCalls(Encryption.REQUIRED, MEGABYTE);
+	}
+
+	@Test
+	@Tag("alone")
+	void stoppingNodeShouldDeliverALargeEncryptedResponseUnderLoad() throws Exception {
+		runningCallShouldGetAResponseWhenTheCalledNodeStopsUnderLoad(Encryption.REQUIRED, MEGABYTE);
 	}
 
 	/**
@@ -222,9 +253,15 @@ class StopTests {
 		}
 	}
 
-	private void startLinkedNodes() {
-		this.a = this.cluster.linkedNode("a@127.0.0.1");
-		this.b = this.cluster.linkedNode(B.value());
+	/**
+	 * Use the default announcement interval. With the fixture's short interval, the
+	 * caller could detect the stopping node as down before the response arrives.
+	 */
+	private void startLinkedNodes(Encryption encryption) {
+		UnaryOperator<GossipClusterBuilder> settings = (builder) -> builder.interval(Duration.ofMillis(1500))
+			.links((links) -> links.setEncryption(encryption));
+		this.a = this.cluster.linkedNode("a@127.0.0.1", settings);
+		this.b = this.cluster.linkedNode(B.value(), settings);
 		this.cluster.startAndAwaitFullMesh();
 	}
 
