@@ -28,11 +28,14 @@ import io.macula.gossip.support.WarningSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -78,6 +81,8 @@ public class InstanceApplication {
 				.flatMap((source) -> source.warnings(context.getBean(GossipClusterService.class)).stream())
 				.toList();
 			case "yield-and-exit" -> yieldAndExit(context.getBean(Leadership.class));
+			case "refuse-traffic" -> refuseTraffic(context);
+			case "stop-leadership" -> stop((Lifecycle) context.getBean(Leadership.class));
 			case "exit-in-job" -> exitInJob(context.getBean(Job.class));
 			case "chatter" -> chatter(context.getBean(GossipClusterService.class));
 			case "block" -> block();
@@ -122,6 +127,16 @@ public class InstanceApplication {
 	@EventListener
 	void down(NodeDownEvent event) {
 		print("down " + event.isGraceful());
+	}
+
+	private static boolean refuseTraffic(ApplicationContext context) {
+		AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
+		return true;
+	}
+
+	private static boolean stop(Lifecycle bean) {
+		bean.stop();
+		return true;
 	}
 
 	private boolean yieldAndExit(Leadership leadership) {

@@ -139,8 +139,15 @@ class LostLinkIntegrationTests {
 		assertThat(follower.log()).contains("has not linked again in time");
 	}
 
-	@Test
-	void successorShouldBecomeLeaderOnlyOnceWhenMinimumNodesIsTwo() throws Exception {
+	/**
+	 * A stopping leader first refuses traffic, and then stops its {@code Leadership}
+	 * bean. If the bean stops while the successor is being elected, the successor can be
+	 * granted the lead twice, as {@code leader-reference.md} states. So this test stops
+	 * the bean either before or after that election.
+	 */
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void successorShouldBecomeLeaderOnlyOnceWhenMinimumNodesIsTwo(boolean stopBeforeElection) throws Exception {
 		String[] settings = { LEADER, DEBUG, "macula.gossip.leader.minimum-nodes=2" };
 		List<Instance> hosts = new ArrayList<>();
 		for (int host = 1; host <= 3; host++) {
@@ -150,6 +157,13 @@ class LostLinkIntegrationTests {
 			hosts.forEach((instance) -> instance.awaitAnswer("members", 3));
 			int host = awaitLeader(hosts);
 			Instance leader = hosts.remove(host);
+			if (stopBeforeElection) {
+				leader.ask("stop-leadership");
+			}
+			else {
+				leader.ask("refuse-traffic");
+				awaitLeader(hosts);
+			}
 			leader.terminate();
 			Instance successor = hosts.get(awaitLeader(hosts));
 			hosts.add(host, this.cluster.launch(this.lan, host + 1, settings));
