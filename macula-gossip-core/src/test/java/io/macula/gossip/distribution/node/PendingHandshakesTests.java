@@ -3,6 +3,7 @@ package io.macula.gossip.distribution.node;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -148,13 +149,15 @@ class PendingHandshakesTests {
 
 	@Test
 	void whenAllPermitsAreTakenShouldEvictOldConnectionsBeforeNewOnes() {
-		this.permits.tryAcquire(from("10.0.0.2"));
-		this.permits.tryAcquire(from("10.0.0.3"));
+		List<FakeSocket> old = List.of(from("10.0.0.2"), from("10.0.0.3"));
+		old.forEach(this.permits::tryAcquire);
 		advanceMillis(100);
-		this.permits.tryAcquire(from("10.0.0.1"));
-		this.permits.tryAcquire(from("10.0.0.1"));
+		List<FakeSocket> recent = List.of(from("10.0.0.1"), from("10.0.0.1"));
+		recent.forEach(this.permits::tryAcquire);
 		assertThat(this.permits.tryAcquire(from("10.0.0.4"))).isTrue();
 		assertThat(this.permits.tryAcquire(from("10.0.0.5"))).isTrue();
+		assertThat(old).allMatch(FakeSocket::isClosed);
+		assertThat(recent).noneMatch(FakeSocket::isClosed);
 		assertThat(this.permits.tryAcquire(from("10.0.0.6")))
 			.as("a new address is admitted by evicting a connection of the busiest address")
 			.isTrue();

@@ -39,13 +39,15 @@ class HandlerFailuresTests {
 	}
 
 	@Test
-	void burstOfHandlerFailuresShouldLogTheFirstFailureOnlyOnce(CapturedOutput output) {
+	void whenAHandlerFailsRepeatedlyShouldLogTheFirstFailureAndRateLimitTheRest(CapturedOutput output) {
 		HandlerFailures failures = new HandlerFailures("broken");
 		for (int i = 0; i < 1000; i++) {
 			failures.add(NodeName.of("b@h"), new IllegalStateException("for the test " + i));
 		}
 		assertThat(output.toString()).containsOnlyOnce("The handler of 'broken' failed on a message from b@h: "
 				+ "java.lang.IllegalStateException: for the test 0");
+		assertThat(output.toString().lines()).filteredOn((line) -> line.contains("The handler of 'broken' failed"))
+			.hasSizeLessThan(10);
 	}
 
 	private static StackTraceElement[] deepTrace() {
