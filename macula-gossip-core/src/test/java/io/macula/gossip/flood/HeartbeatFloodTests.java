@@ -37,7 +37,7 @@ class HeartbeatFloodTests {
 	 */
 	@Test
 	@EnabledIfSystemProperty(named = "gossip.flood.seconds", matches = "..+")
-	void newNodeShouldJoinOnceTheFakeNodesInAFullMemberTableExpire() throws Exception {
+	void newNodeShouldJoinDespiteAFloodOfFakeNodeNames() throws Exception {
 		assertSurvivesFloods((builder) -> builder.secret(FloodTests.SECRET), Flood.Kind.NAMES);
 	}
 

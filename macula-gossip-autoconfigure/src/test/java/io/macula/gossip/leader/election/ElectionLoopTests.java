@@ -128,7 +128,7 @@ class ElectionLoopTests {
 	}
 
 	@Test
-	void debugLogShouldContainOnlyElectionChangesAndSkippedJobCalls() {
+	void debugLogShouldReportElectionChangesAndSkippedJobCalls() {
 		start(1, A);
 		this.responses.put(A, claim(1, true, A));
 		run(10);
