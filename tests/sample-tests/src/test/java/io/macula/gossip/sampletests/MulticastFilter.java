@@ -83,7 +83,7 @@ final class MulticastFilter implements AutoCloseable {
 				}
 			}
 			catch (ChildProcess.NotStartedException ex) {
-				// The nft command is not installed. The return value below reports this.
+				// The nft command is not installed, so report the requirement as missing
 			}
 			return Optional.of("root, and nft on Docker's host: apt-get install nftables");
 		}
