@@ -121,8 +121,9 @@ class GrpcTests {
 		ConfigurableApplicationContext caller = this.instances.start("caller", Client.class, NO_WEB);
 		Awaitility.await().until(() -> !caller.getBean(GossipClusterService.class).isJoining());
 		awaitLabels(caller.getBean(Client.class), "a");
-		// Pause the server instead of closing it. Closing its context would remove the
-		// logging bridge that this test needs to capture gRPC's warnings.
+		// Mark the server as not ready instead of closing it. Closing its context would
+		// remove the java.util.logging bridge, through which this test captures gRPC's
+		// warnings.
 		server.getBean(Rotation.class).set(Rotation.Reason.PAUSED, true);
 		List<OffsetDateTime> warnings = Awaitility.await()
 			.atMost(Duration.ofMinutes(1))
@@ -239,8 +240,9 @@ class GrpcTests {
 	}
 
 	private static void awaitLabels(Client client, String... labels) {
-		// The resolver must pass on each update promptly. gRPC eventually repeats the
-		// look-up in any case, so wait only 10 s.
+		// The resolver must notify gRPC as soon as the available servers change. Keep the
+		// timeout short, or the test could pass merely because gRPC repeated the look-up
+		// by itself.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.pollInterval(Duration.ofMillis(100))
