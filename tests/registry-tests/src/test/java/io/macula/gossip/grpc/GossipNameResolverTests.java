@@ -17,8 +17,9 @@ import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests for {@link GossipNameResolver}. The resolver recognizes gRPC's retry by a class
- * name on the stack, so this test fails if gRPC renames that class.
+ * Tests for {@link GossipNameResolver}. To detect that gRPC is retrying a failed look-up,
+ * the resolver searches the call stack for gRPC's internal class
+ * {@code DelayedNameResolverRefresh}. This test fails if gRPC renames that class.
  */
 class GossipNameResolverTests {
 
