@@ -153,8 +153,9 @@ class ShopTests {
 		Awaitility.await().until(() -> jobs.getTicks().get() > 2);
 		(suspendEndsLast ? jobs.getMonoMayEnd() : jobs.getSuspendMayEnd()).complete(true);
 		this.here.getBean(Leadership.class).yield();
-		// The new leader must start only the job that the previous leader has finished.
-		// After 20 s, it starts both jobs in any case, so wait only 10 s.
+		// The previous leader has finished one job and is still running the other. The
+		// new leader must start only the finished job. It delays the other job for at
+		// most 20 s, so this check must end before then.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.during(Duration.ofSeconds(1))
