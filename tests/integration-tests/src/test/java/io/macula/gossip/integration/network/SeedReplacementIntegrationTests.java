@@ -70,8 +70,8 @@ class SeedReplacementIntegrationTests {
 		Instance seed = launch(1, 1);
 		Instance survivor = launch(2, 1);
 		survivor.awaitAnswer("members", 2);
-		// A node delays the election until it has reached its seed node. Wait until the
-		// surviving node has had a leader for 4 s.
+		// Let the cluster settle before the seed node stops: the other node must have had
+		// a leader for 4 s without interruption
 		Awaitility.await().during(Duration.ofSeconds(4)).until(() -> !survivor.ask("leader").equals("none"));
 		seed.terminate();
 		survivor.awaitAnswer("leader", survivor.name());

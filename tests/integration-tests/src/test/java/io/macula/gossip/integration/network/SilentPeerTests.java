@@ -32,9 +32,9 @@ import org.springframework.context.annotation.Bean;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for instances whose peer list is outdated, as DNS records are after all pods have
- * restarted. Each instance has its own UDP port, so the instances cannot find each other
- * by multicast.
+ * Tests for instances whose peer list contains outdated addresses. In Kubernetes, this
+ * happens when DNS still lists the old pods after a restart. Each instance has its own
+ * UDP port, so the instances cannot find each other by multicast.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
@@ -69,8 +69,8 @@ class SilentPeerTests {
 			.during(Duration.ofSeconds(3))
 			.until(() -> instances.stream().noneMatch(Leadership::isLeader));
 		setPeers(this.first, this.second);
-		// A leader must be elected as soon as a peer responds. After 60 s, an instance
-		// leads in any case, so wait only 10 s.
+		// A leader must be elected as soon as a peer responds. An instance stops waiting
+		// for its peers after 60 s, so the test's timeout must be shorter than that.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.until(() -> instances.stream().allMatch((each) -> each.getLeader().isPresent()));
@@ -80,8 +80,9 @@ class SilentPeerTests {
 	@Test
 	void whenPeerListContainsTheInstanceItselfShouldLeadWithoutWaitingForOtherPeers() {
 		setPeers(this.first, this.second);
-		// The instance must lead without a response from the other peer. After 60 s, it
-		// leads in any case, so wait only 10 s.
+		// The instance must become the leader without waiting for the other peer. An
+		// instance stops waiting for its peers after 60 s, so the test's timeout must be
+		// shorter than that.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.until(start(this.first, LEADER).getBean(Leadership.class)::isLeader);
