@@ -90,15 +90,17 @@ class LeaderDeploymentTests {
 		Awaitility.await().until(() -> runs.contains("long begins on first"));
 		awaitFollower(start(LongJob.class, "second", "spring.task.scheduling.pool.size=2"));
 		CompletableFuture<Void> closed = CompletableFuture.runAsync(first::close);
-		// The long job must not delay the handover. The handover times out after 20 s in
-		// any case, so wait only 10 s.
+		// The second instance must take over while the long job is still running. The
+		// 10 s limit keeps the test from passing merely because the 20 s handover timeout
+		// expired.
 		Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> runs.contains("short on second"));
 		assertThat(closed).isNotDone();
 		Awaitility.await().during(Duration.ofSeconds(1)).until(() -> !runs.contains("long begins on second"));
 
 		mayEnd.release();
 		// The new leader must start the long job as soon as the old leader finishes it.
-		// The old leader's shutdown times out after 20 s in any case, so wait only 10 s.
+		// The 10 s limit keeps the test from passing merely because the old leader's 20 s
+		// shutdown timeout expired.
 		Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> runs.contains("long begins on second"));
 		assertThat(runs).containsSubsequence("long ends on first", "long begins on second");
 		closed.join();

@@ -62,8 +62,8 @@ class LeaderJobTests {
 		first.getBean(Leadership.class).yield();
 		awaitRuns(second, "construct", "daily on scheduling-1", "ready", "runner");
 		second.getBean(Leadership.class).yield();
-		// Leadership must move promptly. The handover times out after 20 s in any case,
-		// so wait only 10 s.
+		// The first instance must become the leader again promptly. The 10 s limit keeps
+		// the test from passing merely because the 20 s handover timeout expired.
 		Awaitility.await().atMost(Duration.ofSeconds(10)).until(first.getBean(Leadership.class)::isLeader);
 		awaitRuns(first, "construct", "daily on scheduling-1", "ready", "runner");
 	}
@@ -77,8 +77,9 @@ class LeaderJobTests {
 	}
 
 	/**
-	 * The second instance announces itself every 30 s, so it would spend 60 s looking for
-	 * other nodes after start-up. It must take over without waiting that long.
+	 * After start-up, an instance looks for other nodes for two announcement intervals,
+	 * which is 60 s for the second instance here. If the leader stops during that time,
+	 * the second instance must still take over immediately.
 	 */
 	@Test
 	void joiningInstanceShouldTakeOverImmediatelyWhenTheLeaderStops() {
@@ -86,12 +87,13 @@ class LeaderJobTests {
 		Awaitility.await().until(first.getBean(Leadership.class)::isLeader);
 		Leadership second = this.cluster.start("orders", Jobs.class, LEADER, "macula.gossip.interval=30s")
 			.getBean(Leadership.class);
-		// The second instance must learn promptly who leads. Its next announcement would
-		// reveal the leader after 30 s, so wait only 10 s.
+		// The second instance must learn who leads without waiting for its next
+		// announcement, which is due after 30 s
 		Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> second.getLeader().isPresent());
 		first.close();
-		// The second instance must take over immediately, so wait only 10 s. It must not
-		// wait for the handover timeout (20 s) or the search for other nodes (60 s).
+		// The second instance must take over immediately. The 10 s limit fails the test
+		// if the instance waits for the handover timeout (20 s), or first finishes its
+		// start-up search for other nodes (60 s).
 		Awaitility.await().atMost(Duration.ofSeconds(10)).until(second::isLeader);
 	}
 

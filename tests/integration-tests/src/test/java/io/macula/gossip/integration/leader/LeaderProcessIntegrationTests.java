@@ -32,8 +32,8 @@ class LeaderProcessIntegrationTests {
 			Instance second = cluster.launch(LEADER);
 			second.awaitAnswer("leader", first.name());
 			first.writeLine(command);
-			// The shutdown must not wait for the thread that called System.exit. Such a
-			// wait would last 20 s, so allow only 15 s.
+			// The shutdown must not wait for the thread that called System.exit. If it
+			// did, it would block for 20 s and exceed this 15 s limit.
 			Awaitility.await().atMost(Duration.ofSeconds(15)).until(() -> !first.isAlive());
 			second.awaitAnswer("leader", second.name());
 			assertThat(first.log()).contains("has left").doesNotContain("has not returned");
@@ -50,8 +50,9 @@ class LeaderProcessIntegrationTests {
 			Instance second = cluster.launch(Arrays.copyOf(settings, 2));
 			second.awaitAnswer("members", 2);
 			second.awaitAnswer("leader", first.name());
-			// The second instance cannot lead alone, because minimum-nodes is 2. It must
-			// therefore defer the call to its leader-only NodeDownEvent listener.
+			// Killing the first instance leaves no leader, because minimum-nodes is 2.
+			// The second instance must defer calling its @LeaderOnly NodeDownEvent
+			// listener while there is no leader.
 			first.kill();
 			second.awaitAnswer("leader", "none");
 			cluster.launch(settings).awaitAnswer("members", 2);

@@ -99,8 +99,8 @@ class LeaderQueueTests {
 	}
 
 	private static void sendUntil(List<Integer> sent, BooleanSupplier done) {
-		// A listener must not delay the handover. The handover times out after 20 s in
-		// any case, so wait only 10 s.
+		// The JMS listener must not delay a change of leader. The 10 s limit keeps the
+		// test from passing merely because the 20 s handover timeout expired.
 		Awaitility.await().atMost(Duration.ofSeconds(10)).pollInterval(Duration.ofMillis(10)).until(() -> {
 			new JmsTemplate(CONNECTIONS).convertAndSend("orders", sent.size());
 			sent.add(sent.size());

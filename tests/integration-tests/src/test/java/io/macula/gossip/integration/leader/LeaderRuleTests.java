@@ -105,8 +105,8 @@ class LeaderRuleTests {
 		ApplicationContext first = start(Runners.class, "blocked");
 		start(Runners.class, "new");
 		first.getBean(Leadership.class).yield();
-		// The new leader must start its first runner promptly. The handover times out
-		// after 20 s in any case, so wait only 10 s.
+		// The new leader must start its first CommandLineRunner promptly. The 10 s limit
+		// keeps the test from passing merely because the 20 s handover timeout expired.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.during(Duration.ofMillis(500))
@@ -169,8 +169,9 @@ class LeaderRuleTests {
 		first.getBean(Leadership.class).yield();
 		Awaitility.await().during(Duration.ofMillis(2500)).until(() -> !second.isLeader());
 		release.complete(null);
-		// The handover must finish as soon as the listener returns. It times out after
-		// 20 s in any case, so wait only 10 s.
+		// The second instance must take over as soon as the LeadershipRevokedEvent
+		// listener returns. The 10 s limit keeps the test from passing merely because the
+		// 20 s handover timeout expired.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.untilAsserted(() -> assertThat(output.getOut()).containsPattern("WARN.*were missed"));

@@ -140,10 +140,11 @@ class LostLinkIntegrationTests {
 	}
 
 	/**
-	 * A stopping leader first refuses traffic, and then stops its {@code Leadership}
-	 * bean. If the bean stops while the successor is being elected, the successor can be
-	 * granted the lead twice, as {@code leader-reference.md} states. So this test stops
-	 * the bean either before or after that election.
+	 * A leader shuts down in two steps. It first refuses traffic, which starts the
+	 * election of a successor. It then stops its {@code Leadership} bean. If the bean
+	 * stops during the election, the successor might become the leader twice (see
+	 * {@code leader-reference.md}). This test avoids that known race by stopping the bean
+	 * either before or after the election.
 	 */
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
