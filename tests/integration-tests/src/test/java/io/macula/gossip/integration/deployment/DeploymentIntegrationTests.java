@@ -108,8 +108,9 @@ class DeploymentIntegrationTests {
 	}
 
 	/**
-	 * Start the instances. Three JVMs that start simultaneously can stall each other. The
-	 * start-up is therefore recorded as a fault, during which requests may fail.
+	 * Start the instances. Requests may fail during start-up, because the three JVMs
+	 * compete for the CPU. Record the start-up as a fault period, so that the test
+	 * tolerates those failures.
 	 */
 	private void deploy() throws InterruptedException {
 		long begun = System.nanoTime();

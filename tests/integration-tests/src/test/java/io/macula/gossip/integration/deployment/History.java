@@ -211,10 +211,10 @@ final class History {
 	}
 
 	/**
-	 * A change of leader can leave a gap in which the cron job does not run. Check that
-	 * each execution in such a gap was logged as missed. If a fault caused the gap,
-	 * ignore the gap's first and last second. The fault may have interrupted the old
-	 * leader's job or delayed the new leader's job.
+	 * Check that each cron execution that was skipped during a change of leader was
+	 * logged as missed. After a fault, such as a crash, the first and last skipped
+	 * executions are exempt. The fault may have interrupted the first one on the old
+	 * leader, or delayed the last one on the new leader.
 	 */
 	void assertEveryMissedRunWasReported() {
 		Set<Long> reported = new HashSet<>();
@@ -234,8 +234,9 @@ final class History {
 		for (int i = 1; i < begins.size(); i++) {
 			Begin before = begins.get(i - 1);
 			Begin next = begins.get(i);
-			// Ignore the gap after an execution that took longer than 1 s. Its process
-			// was paused, and Spring does not start a job that is still running.
+			// An execution takes longer than 1 s if its process was paused. Spring itself
+			// skips the executions that are due meanwhile, so the starter need not log
+			// them as missed.
 			boolean stretched = runs.stream()
 				.anyMatch((run) -> run.begin() == before.at() && run.end() - run.begin() > SECOND);
 			if (before.process() != next.process() && !stretched) {

@@ -112,8 +112,9 @@ public class Shop {
 	}
 
 	/**
-	 * Print a tick every second. A missing tick shows that Spring's scheduler was busy.
-	 * The test does not blame the starter for a job that was skipped in that second.
+	 * Print a {@code tick} line every second. If the line for a second is missing,
+	 * Spring's scheduler was too busy to run jobs. The test then does not expect the
+	 * starter to log a missed job execution for that second.
 	 */
 	@Scheduled(cron = "* * * * * *")
 	void tick() {

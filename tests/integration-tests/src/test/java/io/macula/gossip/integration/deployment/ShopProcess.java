@@ -40,8 +40,9 @@ final class ShopProcess extends ApplicationProcess {
 	}
 
 	/**
-	 * Return the lines that the process has printed for the given kinds of report, such
-	 * as {@code request}. The lines are in order, and each is split into words.
+	 * Return the output lines that start with one of the given keywords, in order. For
+	 * example, {@code reports("request")} selects the lines that start with
+	 * {@code > request}. Each line is split into the keyword, the next word and the rest.
 	 */
 	List<String[]> reports(String... kinds) {
 		return lines().stream()
