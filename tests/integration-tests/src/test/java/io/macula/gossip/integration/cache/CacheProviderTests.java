@@ -98,7 +98,8 @@ class CacheProviderTests {
 			this.here.getBean(Prices.class).evict("a");
 			Awaitility.await().until(() -> cache(this.there).get("a") == null);
 			// Simulate a crash by stopping the gossip service without closing the
-			// context. The other instance then clears its local cache.
+			// context. The other instance may have missed evictions, so it clears its
+			// local cache.
 			this.here.getBean(GossipClusterService.class).stop();
 			Awaitility.await().until(() -> cache(this.there).get("b") == null);
 			Awaitility.await().during(Duration.ofMillis(300)).until(() -> redis(this.there).get("a") != null);

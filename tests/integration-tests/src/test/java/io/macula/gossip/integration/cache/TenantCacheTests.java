@@ -72,9 +72,9 @@ class TenantCacheTests {
 		context.getBean(Rates.class).get("EUR");
 		IntStream.range(0, 5).forEach((read) -> context.getBean(BroadcastCaches.class).coverage());
 		assertThat(manager.getCacheNames()).containsExactly("public:rates");
-		// Repeated calls to coverage() must create only one extra cache. No annotation
-		// mentions the cache "direct", so the starter calls getCache once to detect the
-		// name prefix. That call creates the third cache.
+		// Create a second cache, which no caching annotation names. The starter calls
+		// getCache to find out whether the manager adds a prefix to its name. That call
+		// creates a third cache. Further calls to coverage() must not create any more.
 		manager.getCache("direct");
 		IntStream.range(0, 5).forEach((read) -> context.getBean(BroadcastCaches.class).coverage());
 		assertThat(manager.getCacheNames()).hasSize(3);
