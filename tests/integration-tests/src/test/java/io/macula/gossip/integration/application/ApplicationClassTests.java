@@ -45,9 +45,9 @@ import org.springframework.context.ApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for how each {@link GossipMessageConverter} treats an application's own classes:
- * side effects, final fields and warnings. Separate contract tests check the results of
- * the conversion.
+ * Tests for how each {@link GossipMessageConverter} handles an application's message
+ * classes: which getters and constructors it calls, how it deserializes final fields, and
+ * when it logs a warning.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class ApplicationClassTests {

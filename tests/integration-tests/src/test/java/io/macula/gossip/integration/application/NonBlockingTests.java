@@ -109,9 +109,9 @@ class NonBlockingTests {
 		}
 
 		/**
-		 * Evict a cache entry, and start reloading it during the eviction. Spring evicts
-		 * the entry immediately, and the starter evicts it again later. The reload starts
-		 * between these two steps.
+		 * Load a cache entry while it is being evicted. For a method that returns a
+		 * {@code Mono}, the entry is evicted twice: by Spring when the method is called,
+		 * and later by the starter. The load starts between the two evictions.
 		 */
 		private static CompletableFuture<?> evictDuringLoad(Program program) {
 			String currency = String.valueOf(System.nanoTime());

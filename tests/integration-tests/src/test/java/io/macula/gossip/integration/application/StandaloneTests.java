@@ -54,8 +54,9 @@ import static org.assertj.core.api.Assertions.assertThatException;
 class StandaloneTests {
 
 	/**
-	 * Production settings, which standalone mode must tolerate. The interval of 10
-	 * minutes makes the test time out if the application waits for other nodes.
+	 * Production settings, which standalone mode must tolerate. The announcement interval
+	 * is 10 minutes, so an application that wrongly waits for announcements from other
+	 * nodes makes the test time out.
 	 */
 	private static final List<String> PRODUCTION = List.of("interval=10m", "secret=${UNSET_SECRET}",
 			"accepted-secrets[0]=${UNSET_OLD}", "accepted-secrets[1]=other", "node-name=orders@${UNSET_POD_IP}",
