@@ -146,9 +146,10 @@ public class InstanceApplication {
 	}
 
 	/**
-	 * Return whether this follower is linked with the leader and knows the leader's TCP
-	 * port. To find out, try to cancel the future from {@code awaitRefusal}. That future
-	 * is already complete if the port is unknown, so cancelling it fails.
+	 * Return whether this instance is connected to the leader and knows the leader's TCP
+	 * port. The port is checked indirectly: {@code awaitRefusal} returns a completed
+	 * future if the port is unknown. A future that can still be cancelled therefore means
+	 * that the port is known.
 	 */
 	private static boolean knowsPortOfLeader(ApplicationContext context) {
 		GossipClusterService cluster = context.getBean(GossipClusterService.class);
