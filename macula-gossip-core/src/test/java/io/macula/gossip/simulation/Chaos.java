@@ -25,7 +25,8 @@ final class Chaos {
 	}
 
 	/**
-	 * Apply the given number of random changes, each followed by a random delay.
+	 * Apply the given number of random faults or repairs, such as creating or healing a
+	 * partition. Run the simulation for a random time after each one.
 	 */
 	void injectFaults(int times) {
 		for (int i = 0; i < times; i++) {

@@ -76,9 +76,10 @@ class SimulatedClusterPropertyTests {
 	}
 
 	/**
-	 * A running node must not be reported as down, with one exception. A crash may be
-	 * detected only after the node has restarted. That late report is allowed until the
-	 * observer sees the restarted node as up.
+	 * A running node must not be reported as down, with one exception. If node A crashes
+	 * and restarts quickly, node B might not detect the crash until A is running again.
+	 * The test accepts that late down event, unless B has already reported the restarted
+	 * A as up.
 	 */
 	@Property(tries = 100, shrinking = ShrinkingMode.OFF)
 	void whenFewPacketsAreLostShouldMarkNoLiveNodeDown(@ForAll long seed) {
