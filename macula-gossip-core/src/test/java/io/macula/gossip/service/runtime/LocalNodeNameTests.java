@@ -73,7 +73,7 @@ class LocalNodeNameTests {
 		assertThat(outdated(1, at("eth0", "192.168.1.18"), ETH1)).isTrue();
 		assertThat(outdated(1)).isFalse();
 		assertThat(outdated(1, at("eth2", "192.168.1.18")))
-			.as("the node name is outdated even if the replacement address is on another interface")
+			.as("the node needs a new name when its IP address is replaced by one on another interface")
 			.isTrue();
 	}
 
