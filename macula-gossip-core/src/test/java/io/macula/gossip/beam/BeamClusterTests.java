@@ -240,8 +240,8 @@ class BeamClusterTests {
 		boolean refused = false;
 		try {
 			while (sending.get()) {
-				// Block on a full queue, because a retry loop would starve the nodes of
-				// CPU
+				// Let send() wait up to 100 ms if the send queue is full. Without that
+				// wait, this loop would spin and take CPU time from the nodes.
 				refused |= !from.getMessenger().send(to, "nobody", message, Duration.ofMillis(100));
 			}
 		}

@@ -86,8 +86,9 @@ class BeamDeploymentTests {
 			JvmPeer samePort = this.lan.start(1, "name=jvm@10.77.0.1", "secret=hush", "link-port=6789");
 			samePort.awaitUp("app@10.77.0.2");
 
-			// Macula's Erlang implementation does not reconnect to a hidden node, so the
-			// JVM node must redial
+			// Make the Erlang node close the link. The JVM node must be the one to
+			// reconnect, because Macula's Erlang code does not reconnect to hidden nodes
+			// (nodes that erlang:nodes() omits), and the JVM node is hidden.
 			beam.writeLine("put(content, true), erlang:disconnect_node('jvm@10.77.0.1').");
 			Awaitility.await()
 				.atMost(Duration.ofSeconds(30))
