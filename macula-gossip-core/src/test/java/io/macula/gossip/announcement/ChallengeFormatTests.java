@@ -81,7 +81,7 @@ class ChallengeFormatTests {
 			assertThat(challenge.length).isLessThanOrEqualTo(AnnouncementFormat.MAX_BYTES);
 			assertThat(challenge).doesNotContain('|');
 			assertThat(challenge.length % 16)
-				.as("the challenge length is a multiple of 16, so libcluster logs no decryption warning")
+				.as("the challenge fills whole 16-byte AES blocks (otherwise libcluster nodes log a warning)")
 				.isZero();
 			assertThat(decode(this.format, response)).isInstanceOf(Decoded.Response.class);
 		}

@@ -97,7 +97,7 @@ class MaculaFormatTests {
 			boolean onlyTheCaseOfADigit = new String(changed, StandardCharsets.ISO_8859_1).equalsIgnoreCase(
 					new String(datagram, StandardCharsets.ISO_8859_1)) && bit / 8 > NODE.value().length() + 14;
 			assertThat(decode(this.signed, changed).equals(accepted))
-				.as("flipping bit %d is accepted only if it just changes the case of a signature letter", bit)
+				.as("with bit %d flipped, the datagram is accepted only if a signature hex digit changed case", bit)
 				.isEqualTo(onlyTheCaseOfADigit);
 		}
 	}
