@@ -169,7 +169,7 @@ class BeamMessageTests {
 		this.beam.eval("{here, 'java@127.0.0.1'} ! last");
 		assertThat(next()).isEqualTo(new Message(BEAM, Message.Kind.PLAIN, AtomTerm.of("last"), false));
 		assertThat(this.java.node().droppedMessages())
-			.as("only messages sent to a registered name are counted as dropped")
+			.as("the dropped count includes the two messages to 'here', but not those to the unregistered 'nobody'")
 			.isEqualTo(2);
 		assertThat(this.java.events().isEmpty()).isTrue();
 	}
@@ -216,8 +216,9 @@ class BeamMessageTests {
 	void javaNodeShouldStopMonitoringAnErlangProcessAfterASuccessfulCall() throws Exception {
 		server("{reply, {Request, is_pid(element(1, From))}}");
 		assertThat(call(Term.of(7)).get()).hasToString("{7,true}");
-		// Poll, because the Java node removes its monitor shortly after the call returns.
-		// Ignore local monitors, because Erlang's code loader may hold one too.
+		// Poll, because the Java node stops monitoring the Erlang process shortly after
+		// the call returns. Count only monitors from other nodes, because Erlang's own
+		// code loader may also be monitoring the process.
 		Awaitility.await("the Java node no longer monitors the called process")
 			.until(() -> this.beam
 				.eval("[P || P <- element(2, process_info(whereis(server), monitored_by)), node(P) =/= node()]")

@@ -182,7 +182,7 @@ class CallTests {
 			assertThat(call("echo", LONG).get(10, TimeUnit.SECONDS)).isEqualTo(Term.of(7));
 		}
 		List<CompletableFuture<Term>> open = openAllCalls();
-		assertThat(open).as("no new call is refused, because finished calls do not count as pending")
+		assertThat(open).as("new calls are accepted, because finished calls do not count towards the call limit")
 			.noneMatch(CompletableFuture::isDone);
 		this.a.node().disconnect(B, "done");
 		open.forEach((call) -> assertThatFails(call, CallException.Reason.NODE_DOWN));

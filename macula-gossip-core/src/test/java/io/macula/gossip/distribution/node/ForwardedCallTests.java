@@ -77,9 +77,10 @@ class ForwardedCallTests {
 	}
 
 	/**
-	 * The forwarding node must not receive the exit signal of a failed call. That signal
-	 * is for the calling process, which runs on another node. An Erlang node closes the
-	 * link if it receives such a misdirected signal.
+	 * When a call's handler fails, its node reports the failure with an Erlang exit
+	 * signal that is addressed to the caller. That signal must not be sent to a node that
+	 * only forwarded the call. An Erlang node closes the link if it receives a signal for
+	 * a process on another node.
 	 */
 	@Test
 	void forwardingNodeShouldReceiveNoExitSignalWhenTheForwardedCallFails() throws Exception {
