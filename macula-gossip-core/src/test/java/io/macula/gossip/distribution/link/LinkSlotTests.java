@@ -11,9 +11,10 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link LinkSlot} when two nodes connect to each other at the same time. Each
- * test starts with two connections in progress: a slow incoming handshake and an outgoing
- * connection attempt (a dial). The dial is no longer waiting for the incoming handshake.
+ * Tests for {@link LinkSlot} when two nodes connect to each other at the same time. An
+ * outgoing connection attempt (a dial) normally waits for an incoming handshake to end.
+ * Each test starts after that wait has timed out, so both connections are in progress.
+ * <p>
  * The name of a "lesser" node sorts before the local node's name, and the name of a
  * "greater" node sorts after it.
  */

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for stall detection in {@link Link}. A link must close if its reader thread is
- * stuck. That can happen during a TLS key update, where the socket's read timeout does
- * not apply.
+ * Tests that a {@link Link} closes if its reader thread is stuck. For example, a TLS key
+ * update can make the reader thread write to the socket. If that write blocks, the
+ * socket's read timeout does not end it.
  */
 class LinkStallTests {
 

@@ -148,8 +148,9 @@ class LinkTableTests {
 	}
 
 	/**
-	 * The local node has abandoned its dial, because it expects the remote node to
-	 * connect instead.
+	 * When two nodes connect to each other at the same time, one node gives up its own
+	 * attempt (its dial) and waits for the other node's connection. In this test, the
+	 * local node gives up, but the remote node never connects.
 	 */
 	@Test
 	void whenExpectedIncomingConnectionNeverArrivesShouldReportTheDialAsFailed() throws Exception {
@@ -170,7 +171,7 @@ class LinkTableTests {
 				() -> List.of(this.table.begin(dial), incomingEnded.get()));
 		Thread dialling = new Thread(attempt);
 		dialling.start();
-		Awaitility.await("the dial is waiting for the incoming handshake or has finished")
+		Awaitility.await("the outgoing connection attempt has either blocked or finished")
 			.pollInSameThread()
 			.until(() -> dialling.getState() == Thread.State.TIMED_WAITING || attempt.isDone());
 		incomingEnded.set(true);

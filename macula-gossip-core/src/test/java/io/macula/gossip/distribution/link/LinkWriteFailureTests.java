@@ -17,8 +17,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for write failures in {@link Link}. The link must still deliver the frames that
- * it has received. A write can fail before the remote node's last frames have been read.
+ * Tests for write failures in {@link Link}. When a write fails, frames from the remote
+ * node may still be waiting to be read. The link must still read and deliver those
+ * frames.
  */
 class LinkWriteFailureTests {
 
