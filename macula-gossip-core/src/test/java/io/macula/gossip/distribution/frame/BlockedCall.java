@@ -35,8 +35,9 @@ final class BlockedCall {
 	}
 
 	/**
-	 * Wait up to 10 seconds for the call's result. Give the blocked call a longer timeout
-	 * than that. Otherwise, its timeout could hide a missing wake-up.
+	 * Wait up to 10 seconds for the call's result. If the call has a timeout of its own,
+	 * that timeout must be longer than 10 seconds. Otherwise, a call that is never
+	 * unblocked would still return in time, and the test could pass by mistake.
 	 */
 	boolean result() throws Exception {
 		return this.task.get(10, TimeUnit.SECONDS);

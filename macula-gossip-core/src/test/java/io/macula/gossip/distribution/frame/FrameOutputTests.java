@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link FrameOutput}, mainly with frames that are too large to be batched.
+ * Tests for {@link FrameOutput}, mainly with frames that do not fit in its 8 KiB write
+ * buffer.
  */
 class FrameOutputTests {
 

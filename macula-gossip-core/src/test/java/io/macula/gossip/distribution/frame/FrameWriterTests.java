@@ -95,8 +95,9 @@ class FrameWriterTests {
 	}
 
 	/**
-	 * Write the queued frames on a new thread. This keeps the test thread's locks out of
-	 * the recorded locks.
+	 * Write the queued frames on a new thread. {@link Packets} records every lock that
+	 * the writing thread holds. A new thread starts without locks, so only the locks
+	 * taken by the code under test are recorded.
 	 */
 	private void write(boolean fragments) throws Exception {
 		FutureTask<Void> task = new FutureTask<>(() -> {

@@ -85,7 +85,7 @@ class OutgoingFramesTests {
 			assertThat(frames.offer(new byte[] { i })).isTrue();
 		}
 		assertThat(frames.offerReply(new byte[] { 8 })).isTrue();
-		assertThat(frames.offerReply(new byte[] { 9 })).as("the full queue accepts one reply but refuses a second")
+		assertThat(frames.offerReply(new byte[] { 9 })).as("a queue that is full of data frames has spare capacity for only one call reply")
 			.isFalse();
 		assertThat(frames.offer(new byte[1])).isFalse();
 		for (byte i = 0; i < 9; i++) {
@@ -104,7 +104,9 @@ class OutgoingFramesTests {
 	}
 
 	/**
-	 * A state frame carries a value of which the receiver needs only the latest version.
+	 * A state frame carries the current version of a named value, such as a node's
+	 * metadata. The receiver needs only the latest version, so an older frame that is
+	 * still queued can be dropped.
 	 */
 	@Test
 	void newStateFrameShouldReplaceAQueuedFrameWithTheSameName() throws Exception {
@@ -157,10 +159,10 @@ class OutgoingFramesTests {
 		assertThat(one.offer(new byte[10])).isTrue();
 		assertThat(one.isFullFor(new byte[11])).isTrue();
 		assertThat(one.offer(new byte[11]))
-			.as("a link that already has queued data cannot take all the remaining shared memory")
+			.as("a link with queued data cannot use up the memory budget that all links share")
 			.isFalse();
 		assertThat(other.offer(new byte[20 + FRAME]))
-			.as("a second link can use the shared memory that the first link left free")
+			.as("a second link can use the rest of the memory budget that all links share")
 			.isTrue();
 		assertThat(other.offer(new byte[1])).isFalse();
 		assertThat(one.offer(new byte[1], 1)).isFalse();
@@ -224,7 +226,7 @@ class OutgoingFramesTests {
 			last = new OutgoingFrames(10, 64 * 1024 * 1024, this.memory.account(), control.account());
 			int accepted = fillWithControl(last, new byte[1024 - FRAME]);
 			assertThat(accepted)
-				.as("every link can queue 16 KiB of control frames, even if the shared memory is used up")
+				.as("every link can queue 16 KiB of control frames, even if the shared memory budget is used up")
 				.isGreaterThanOrEqualTo(16);
 			held += 1024L * accepted;
 		}
@@ -244,7 +246,7 @@ class OutgoingFramesTests {
 		ByteBudget control = new ByteBudget(2 * 1024 * 1024);
 		OutgoingFrames one = new OutgoingFrames(10, 64 * 1024 * 1024, this.memory.account(), control.account());
 		int accepted = fillWithControl(one, new byte[1024 - FRAME]);
-		assertThat(accepted).as("one link can use only its own quota plus half of the shared memory")
+		assertThat(accepted).as("one link's control frames can use 16 KiB plus half of the budget that all links share")
 			.isEqualTo(1024 + 16);
 		assertThat(control.held()).isEqualTo(1024 * 1024);
 		byte[] taken = one.poll();

@@ -89,9 +89,9 @@ class ProgressTrackingOutputTests {
 	}
 
 	/**
-	 * A blocked write that completes must count as progress. It shows that the remote
-	 * node has read some data. A single short delay must not count, because the thread
-	 * may just have waited for a CPU.
+	 * When a blocked write completes, the remote node must have read some data, so the
+	 * stream must call its progress callback. The stream must not do so after a single
+	 * write that was only slightly slow. That write may just have waited for a CPU.
 	 */
 	@Test
 	void outputShouldReportProgressWhenABlockedWriteCompletes() throws Exception {
