@@ -60,7 +60,7 @@ class EpmdRegistryTests {
 		assertThat(last).hasValue(4294967295L);
 		assertThat(first).hasValue(4);
 		assertThat(last.getAsLong() % 3)
-			.as("a protocol version 5 node also gets a new creation number after the overflow")
+			.as("the creation number changes on overflow even modulo 3, as sent to protocol version 5 nodes")
 			.isNotEqualTo(first.getAsLong() % 3);
 	}
 

@@ -22,10 +22,10 @@ class EpmdResponseFuzzTests {
 	private static final ParserCost COST = new ParserCost(EpmdResponseFuzzTests.class, 64);
 
 	/**
-	 * Extra memory allowance per line of a name list, counted in input bytes. The
-	 * parser's normal allowance is proportional to the input length. A line can exceed it
-	 * for two reasons. An invalid port creates an exception, and the Jazzer fuzzer
-	 * allocates memory for each string comparison.
+	 * Raises the parser's allocation limit for each line of EPMD's list of node names.
+	 * The limit is based on the input length, and each line counts as this many extra
+	 * input bytes. Even a short line can allocate a lot, for example an exception for an
+	 * invalid port. The Jazzer fuzzer also allocates memory for each string comparison.
 	 */
 	private static final int LINE_COST = 128;
 

@@ -8,9 +8,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns off the embedded EPMD's warnings for a test class. A fuzz test would otherwise
- * log gigabytes. It creates a new {@link EpmdRegistry} for each input, and each registry
- * has its own rate limit.
+ * Turns off the embedded EPMD's warnings for a test class. Warnings are rate-limited per
+ * {@link EpmdRegistry}, but a fuzz test creates a new registry for each input. The limit
+ * would therefore never apply, and the test would log gigabytes.
  */
 public final class EpmdWarningsOff implements BeforeAllCallback, AfterAllCallback {
 

@@ -5,7 +5,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Records the events that a registrar reports, as strings.
+ * Records the events that an {@link EpmdRegistrar} reports, as strings.
  */
 final class RecordingListener implements EpmdListener {
 
