@@ -17,8 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that a cluster notices within a second when a node joins, stops, is killed or
- * restarts. The nodes use the default announcement interval. A shorter interval is
- * unnecessary, because these changes are not detected by a timeout.
+ * restarts. Nodes detect these changes directly, for example when a connection closes.
+ * The test therefore works with the default announcement interval of 1.5 seconds.
  */
 @Tag("alone")
 @Timeout(90)
@@ -78,8 +78,9 @@ class DetectionTimeTests {
 		JvmPeer restarted = this.hosts.startOnLoopback(name);
 		assertSeen(this.hosts.links(), killed, restarted, "up", "down LINK_CLOSED");
 		assertJoined(restarted, "up", "down LINK_CLOSED", "up");
-		// In heartbeat mode, the restarted node must wait for the regular announcements.
-		// The other nodes do not notice a quick restart, so they send no reply.
+		// In heartbeat mode (UDP only), allow the restarted node more time to find the
+		// other nodes. They never saw it go down, so they do not reply to it as they
+		// would to a new node. It finds them through their next periodic announcements.
 		this.hosts.heartbeat()
 			.assertSeen(killed, HostCluster.UP_WITHIN.plus(JVM_START_TIME), List.of(restarted),
 					this.hosts.heartbeat().names(others(restarted)), "up");

@@ -77,8 +77,9 @@ class DuplicateNameTests {
 	}
 
 	/**
-	 * New nodes must link to the older of two nodes that share a name. Announcements
-	 * cannot tell the two apart, because both come from the same host.
+	 * If two nodes on one host have the same name, a joining node must link to the one
+	 * that started first. The announcements of both nodes have the same name and source
+	 * address, so the joining node cannot use them to choose.
 	 */
 	@ParameterizedTest
 	@NullSource

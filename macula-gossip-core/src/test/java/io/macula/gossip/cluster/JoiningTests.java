@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the joining state of a node that is starting.
+ * Tests that {@code isJoining()} returns true while a node starts, and returns false
+ * again later.
  */
 class JoiningTests {
 
@@ -48,11 +49,13 @@ class JoiningTests {
 	}
 
 	/**
-	 * Record the joining state while {@code start()} is running. The test installs this
-	 * method as the node's clock, because {@code start()} reads the clock just before
-	 * discovery begins. {@code isFindingNodes()} must still be false at that point.
-	 * Otherwise, code that runs inside {@code start()} could wait for discovery and
-	 * deadlock.
+	 * Record {@code isJoining()}, {@code isStarting()} and {@code isFindingNodes()} from
+	 * inside {@code start()}. To get called there, this method acts as the node's clock,
+	 * which {@code start()} reads just before discovery begins.
+	 * <p>
+	 * {@code isFindingNodes()} must still be false at that point, because callers may
+	 * block while it is true. A caller that blocked inside {@code start()} would keep
+	 * discovery from ever beginning.
 	 */
 	private Instant recordStateDuringStart() {
 		if (this.statesDuringStart.isEmpty() && this.node != null && this.node.isRunning()) {

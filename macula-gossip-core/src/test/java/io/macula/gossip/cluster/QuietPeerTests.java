@@ -44,8 +44,9 @@ class QuietPeerTests {
 	private static final Duration TICK_TIME = Duration.ofSeconds(4);
 
 	/**
-	 * Time between two keep-alive frames. It exceeds the probe timeout, so an unwanted
-	 * probe would time out and fail the test.
+	 * Time between two keep-alive frames from the fake remote node. This time is longer
+	 * than the timeout of a liveness probe. If the local node sends a probe by mistake,
+	 * the probe therefore times out and the test fails.
 	 */
 	private static final Duration BETWEEN_TICKS = TestCluster.INTERVAL.multipliedBy(7);
 

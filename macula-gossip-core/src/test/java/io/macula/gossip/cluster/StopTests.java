@@ -75,8 +75,9 @@ class StopTests {
 	}
 
 	/**
-	 * A stopping node has only 0.5 s to deliver a response. A busy machine cannot encrypt
-	 * a megabyte in that time, so the encrypted response is smaller.
+	 * Return the encryption settings to test, each with a response size. The test uses a
+	 * smaller response with encryption, because a stopping node has only 0.5 s to send
+	 * it. A busy machine cannot encrypt a megabyte in that time.
 	 */
 	static List<Arguments> responses() {
 		return List.of(Arguments.of(Encryption.OFF, MEGABYTE), Arguments.of(Encryption.REQUIRED, 32 * 1024));
