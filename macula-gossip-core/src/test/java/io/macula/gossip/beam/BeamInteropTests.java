@@ -77,9 +77,10 @@ class BeamInteropTests {
 	}
 
 	/**
-	 * Return the configurations in which the BEAM node redials after a lost link. This
-	 * excludes Macula with a hidden JVM node, because Macula does not redial hidden
-	 * nodes.
+	 * Return the test configurations in which the BEAM node reconnects after it loses a
+	 * link. The Macula protocol with a hidden JVM node is left out, because Macula does
+	 * not reconnect to hidden nodes. A hidden node is one that Erlang omits from
+	 * {@code nodes()}.
 	 */
 	static Stream<Arguments> clustersWhereBeamNodeRedials() {
 		return clusters().filter((cluster) -> cluster.get()[0] != Protocol.MACULA || cluster.get()[2].equals(false));
@@ -148,8 +149,8 @@ class BeamInteropTests {
 	}
 
 	/**
-	 * The JVM node must link to a restarted BEAM node without waiting for its
-	 * announcement. A BEAM node can accept links long before it first announces itself.
+	 * A restarted BEAM node can accept links long before it sends its first announcement.
+	 * The JVM node must reconnect without waiting for that announcement.
 	 */
 	@Tag("once")
 	@ParameterizedTest(name = "{0}, hidden {1}")
@@ -217,10 +218,10 @@ class BeamInteropTests {
 	}
 
 	/**
-	 * Without a secret, a JVM node sends its port in the signature field. This test
-	 * passes such an announcement to the Erlang functions that Macula uses to verify
-	 * signatures. The functions must not throw, because an exception would crash Macula's
-	 * gossip process.
+	 * A JVM node that has no secret cannot sign its announcements, and puts its port
+	 * number in the signature field instead. This test passes such an announcement to the
+	 * Erlang functions that Macula uses to verify signatures. The functions must not
+	 * throw, because an exception would crash Macula's gossip process.
 	 */
 	@Test
 	void beamNodeShouldNotCrashWhenTheSignatureFieldContainsAPort() throws Exception {
