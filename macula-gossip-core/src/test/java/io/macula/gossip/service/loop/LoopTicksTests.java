@@ -35,9 +35,9 @@ class LoopTicksTests {
 	}, this.rejections::add);
 
 	/**
-	 * A few rejected ticks must not be reported as errors, because they are normal during
-	 * shutdown. A closing application context shuts down its schedulers before it stops
-	 * its services.
+	 * No error must be reported if the scheduler rejects the gossip loop's tasks only
+	 * briefly. Such rejections are normal during shutdown, because Spring shuts down the
+	 * scheduler before it stops the gossip service.
 	 */
 	@Test
 	void whenSchedulerRejectsTasksBrieflyShouldReportNoError() {
