@@ -100,8 +100,8 @@ class ChallengeResponderTests {
 	}
 
 	/**
-	 * A node in an open cluster must ignore signed challenges, because it has no key.
-	 * Such challenges come from remote nodes that have a cookie but no secret.
+	 * A node in an open cluster has no key of its own. It must ignore a challenge that a
+	 * remote node has signed with a key derived from a private cookie.
 	 */
 	@Test
 	void whenClusterIsOpenShouldIgnoreChallengesSignedWithAKey() {
@@ -130,7 +130,7 @@ class ChallengeResponderTests {
 		}
 		assertThat(receive(responder, last, "10.0.0.2")).isEqualTo(AnnouncementResult.LIMITED);
 		assertThat(receive(responder, first, "10.0.0.2"))
-			.as("the oldest challenge is answered again, because it is no longer in the cache")
+			.as("a challenge that was evicted from the replay cache is answered like a new challenge")
 			.isEqualTo(AnnouncementResult.PROOF);
 	}
 

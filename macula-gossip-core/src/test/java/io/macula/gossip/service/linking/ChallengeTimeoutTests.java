@@ -23,9 +23,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ChallengeTimeoutTests extends ChallengesFixture {
 
 	/**
-	 * Total duration of a challenge's four attempts of 100 ms each. The test clock does
-	 * not advance during the attempts, so tests add this duration to the clock
-	 * themselves.
+	 * Time until an unanswered challenge times out: four attempts of 100 ms each. The
+	 * attempts run in real time, so a test must advance its fake clock by this duration
+	 * afterwards.
 	 */
 	private static final Duration ALL_ATTEMPTS = Duration.ofMillis(400);
 

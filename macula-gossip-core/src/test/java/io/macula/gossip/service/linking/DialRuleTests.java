@@ -107,9 +107,9 @@ class DialRuleTests {
 	}
 
 	/**
-	 * A response from the wrong host must not complete the challenge. An attacker could
-	 * relay the challenge to the real node and forward its response. The forwarded
-	 * response might arrive first.
+	 * After a response from the wrong host, the local node must keep waiting for the
+	 * challenged node's own response. Otherwise, an attacker could prevent the link by
+	 * forwarding a copy of the response that arrives before the original.
 	 */
 	@Test
 	void whenResponseComesFromTheWrongHostShouldKeepWaitingForTheRightHost() throws Exception {
@@ -133,9 +133,9 @@ class DialRuleTests {
 	}
 
 	/**
-	 * A node with a non-ASCII name must not be challenged, because the challenge would be
-	 * large. An attacker could forge an announcement's source address to send large
-	 * challenges to a victim.
+	 * No UDP challenge must be sent to a node with a non-ASCII name. A challenge contains
+	 * the node's name, and non-ASCII characters make it larger. An attacker could direct
+	 * such large datagrams at a victim by forging the source address of announcements.
 	 */
 	@Test
 	void nodeWithANonAsciiNameShouldNotBeChallenged() {
@@ -164,7 +164,8 @@ class DialRuleTests {
 
 	@Test
 	void whenOneHostHasTooManyPendingChallengesShouldStillDialOtherHosts() throws Exception {
-		// Disable retries, so that no challenge times out and all challenges stay pending
+		// A challenge times out only after its retries. Disable the retries to keep every
+		// challenge pending.
 		willDoNothing().given(this.channel).wakeUp();
 		InetSocketAddress many = new InetSocketAddress("10.0.0.9", 40_000);
 		for (int i = 0; i < PendingChallenges.MAX_PER_HOST; i++) {
@@ -179,8 +180,9 @@ class DialRuleTests {
 	}
 
 	/**
-	 * A redial gets priority only if the node announces itself from its last linked
-	 * address. An announcement from another address could be an attacker's.
+	 * A previously linked node is dialled ahead of unknown nodes, but only if its IP
+	 * address is unchanged. An announcement of its name from another address could come
+	 * from an attacker.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "10.0.0.2, true", "10.0.0.3, false" })

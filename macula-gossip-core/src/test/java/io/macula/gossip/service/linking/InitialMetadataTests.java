@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link MetadataExchange}. A readiness change must not be lost while the
- * initial metadata is being sent.
+ * Tests for {@link MetadataExchange}. The application might become ready while its
+ * metadata is being sent to a newly linked node. That node must then receive an update.
  */
 class InitialMetadataTests {
 

@@ -50,7 +50,7 @@ class PeerExchangeSimulationTests {
 				boolean shared = pair.get(0).neighbours().stream().anyMatch(pair.get(1)::isLinkedWith);
 				cluster.run(SETTLE_INTERVALS);
 				assertThat(!shared || pair.get(0).isLinkedWith(pair.get(1)))
-					.as("nodes %s link again after the outage if they share a neighbour", pair)
+					.as("nodes %s link again after the outage if both are linked to the same third node", pair)
 					.isTrue();
 			}
 		});
@@ -71,9 +71,9 @@ class PeerExchangeSimulationTests {
 	}
 
 	/**
-	 * Cut network paths, and start and stop nodes, all at random. These faults never
-	 * partition the cluster. Then run the simulation until the stopped members are
-	 * forgotten.
+	 * Randomly cut network paths, start nodes and stop nodes, without ever partitioning
+	 * the cluster. Then run the simulation until the running nodes have forgotten the
+	 * stopped nodes.
 	 */
 	private static void injectFaults(SimulatedExchange cluster, Random random) {
 		if (random.nextBoolean()) {

@@ -37,8 +37,8 @@ import io.macula.gossip.transport.Transport;
 final class SimulatedExchange {
 
 	/**
-	 * How long a node remembers a member that the other nodes no longer report, in
-	 * intervals.
+	 * Number of announcement intervals for which a node remembers a member after the
+	 * other nodes stop including that member in their peer lists.
 	 */
 	static final int FORGET_AFTER = 10;
 
