@@ -37,7 +37,7 @@ class HandlerLockTests {
 		CompletableFuture<ReentrantLock> next = CompletableFuture
 			.supplyAsync(() -> lock.acquire(this.stuck::incrementAndGet));
 		long begin = System.nanoTime();
-		Awaitility.await("the lock holder keeps handling messages for 1.5 times the timeout").until(() -> {
+		Awaitility.await("the lock holder handles messages for 1.5 s, which exceeds the lock's 1 s timeout").until(() -> {
 			lock.handled();
 			return System.nanoTime() - begin > 3 * SECOND / 2;
 		});
