@@ -86,9 +86,9 @@ class DiagnosisTests {
 	}
 
 	/**
-	 * The name counts as taken only if the conflicting announcement comes from this host.
-	 * An announcement from another host could be forged. Also, a node name needs to be
-	 * unique only on its own host.
+	 * Another process announces the local node's name. The name must count as taken only
+	 * if that process runs on the local host, because an announcement from another host
+	 * could be forged.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "127.0.0.1, true", "10.0.0.9, false" })

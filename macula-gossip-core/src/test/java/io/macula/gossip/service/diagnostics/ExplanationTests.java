@@ -70,7 +70,7 @@ class ExplanationTests {
 			.asString()
 			.contains("127.0.0.2", "412", "2026-11-23T10:00:00Z", "they are forged");
 		assertThat(explain(NodeName.of("b@host.example")))
-			.as("both refused hosts are listed if the node's address is unknown")
+			.as("if the node's address is unknown, the explanation lists both hosts whose datagrams were refused")
 			.hasSize(2);
 	}
 
