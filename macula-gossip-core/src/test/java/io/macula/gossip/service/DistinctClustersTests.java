@@ -46,8 +46,7 @@ class DistinctClustersTests {
 	void clustersWithTheSameGroupAndPortShouldBeRejectedWhenTheyShareASecret() {
 		add("first", (builder) -> builder.secret("old"));
 		add("second", (builder) -> builder.cluster("audit").secret("new").acceptedSecrets(List.of("old")));
-		// The clusters conflict because both accept the cookie that is derived from the
-		// secret "old"
+		// The clusters conflict because both accept the secret "old"
 		assertRefused("port: ", "'default' and 'audit'", "230.1.1.251", "45892");
 	}
 

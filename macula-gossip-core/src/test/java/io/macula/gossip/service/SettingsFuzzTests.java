@@ -37,8 +37,7 @@ class SettingsFuzzTests {
 
 	/**
 	 * Limits the memory that parsing a setting may allocate. The limit is high, because
-	 * the fuzzer makes regular expressions allocate much more memory. A high limit is
-	 * safe, because settings are short and trusted.
+	 * regular expressions allocate much more memory under the fuzzer than in production.
 	 */
 	private static final ParserCost COST = new ParserCost(SettingsFuzzTests.class, 8192);
 
