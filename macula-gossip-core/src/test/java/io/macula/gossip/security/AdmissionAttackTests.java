@@ -53,8 +53,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 /**
  * Tests for handshake relay attacks. An attacker who lacks the cluster's key makes a
  * victim node dial the attacker. The attacker then relays the victim's handshake to a
- * real node. The attack succeeds with {@code connect-to=announced}, which shows that the
- * simulated attack works.
+ * real node. To show that the simulated attack works, one test turns the protection off
+ * with {@code connect-to=announced} and expects the attack to succeed.
  */
 @Tag("timed")
 @Tag("once")
@@ -171,9 +171,9 @@ class AdmissionAttackTests {
 	}
 
 	/**
-	 * A disconnected JVM node must answer a UDP challenge before it is redialled.
-	 * Otherwise, an attacker could take over its name. The attacker would then receive a
-	 * handshake that uses the cookie. Only BEAM nodes are redialled without a challenge.
+	 * Before a disconnected JVM node is redialled, it must prove that it has the
+	 * cluster's key by answering a UDP challenge. Otherwise, an attacker could pose as
+	 * that node and receive a handshake that is authenticated with the cluster's cookie.
 	 */
 	@Test
 	void disconnectedJvmNodeShouldNotBeRedialledUntilItAnswersAChallenge() throws Exception {

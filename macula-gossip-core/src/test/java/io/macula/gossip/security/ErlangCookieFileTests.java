@@ -100,7 +100,7 @@ class ErlangCookieFileTests {
 				return server.accept();
 			}
 			catch (SocketTimeoutException ex) {
-				// The victim may still be backing off, so announce again
+				// The victim has not dialled yet, so send another announcement
 			}
 		}
 	}

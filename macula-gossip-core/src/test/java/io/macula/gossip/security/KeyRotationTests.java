@@ -25,8 +25,8 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for rotating the secret and the cookie of five nodes under load, node by node.
- * Only the node that is restarted goes down.
+ * Tests for changing the secret and the cookie in a rolling restart of five nodes under
+ * load. A node must be reported as down only when the test stops it.
  */
 @Tag("timed")
 @Tag("once")

@@ -144,8 +144,9 @@ class NamespaceTrustTests {
 	}
 
 	/**
-	 * Wait until the victim reports a node as up. Also wait until its status has shown
-	 * one error for each prefix.
+	 * Wait until the victim node reports at least one remote node as up, and has shown
+	 * every expected error in its status. Each prefix is the start of an expected status
+	 * line, after the word {@code member}.
 	 */
 	private static void awaitErrors(String cluster, String... prefixes) {
 		Set<String> seen = new TreeSet<>();
