@@ -136,7 +136,7 @@ class GroupChannelTests {
 				throw new AssertionError("Received a datagram before the interface was activated");
 			});
 			channel.activate();
-			assertThat(receive(channel).text()).as("a datagram that arrived early is delivered after activate()")
+			assertThat(receive(channel).text()).as("a datagram that arrived before activate() is delivered afterwards")
 				.isEqualTo("hello");
 			assertThat(channel.interfaces()).hasSize(1);
 		}

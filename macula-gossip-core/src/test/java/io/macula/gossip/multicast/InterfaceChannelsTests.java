@@ -61,7 +61,7 @@ class InterfaceChannelsTests {
 		assertThatExceptionOfType(ClosedChannelException.class).isThrownBy(() -> before.send(new byte[1]));
 		assertThat(this.channels.origin(before.localAddress())).isEqualTo(Origin.OTHER);
 		assertThat(this.recentAddresses.contains(before.localAddress()))
-			.as("the closed socket's address is remembered, because its last announcement may still loop back")
+			.as("a closed socket's address is remembered, so that the node recognises its own late announcements")
 			.isTrue();
 		assertThat(prepareAndActivate(this.loopback).problems()).isEmpty();
 		assertThat(this.channels.inUse()).doesNotContain(before).hasSize(1);

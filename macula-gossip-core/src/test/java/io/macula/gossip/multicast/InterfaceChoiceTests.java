@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link InterfaceRules} and {@link VirtualAdapters}. The choice of interface
- * depends on which adapters are virtual. It also depends on the routes to peers.
+ * Tests for how {@link InterfaceRules} and {@link VirtualAdapters} choose a network
+ * interface. For example, a physical adapter is preferred to a virtual adapter.
  */
 class InterfaceChoiceTests {
 

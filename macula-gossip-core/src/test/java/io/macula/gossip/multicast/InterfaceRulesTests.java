@@ -126,8 +126,9 @@ class InterfaceRulesTests {
 	}
 
 	/**
-	 * The node must keep using its working fallback interface. An interface with only a
-	 * link-local address may still be waiting for its real address.
+	 * The node has switched from eth0 to wlan0. When eth0 comes back with only a
+	 * link-local address (169.254.x.x), the node must stay on wlan0. Such an address
+	 * often means that the interface is still waiting for DHCP.
 	 */
 	@Test
 	void shouldNotSwitchBackToAnInterfaceThatHasOnlyALinkLocalAddress() {

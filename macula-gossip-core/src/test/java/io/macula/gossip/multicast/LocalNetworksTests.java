@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link LocalNetworks}. A sender matches an interface if its datagrams may
- * have arrived on that interface.
+ * Tests for {@link LocalNetworks}, which uses a sender's address to infer the network
+ * interfaces on which a datagram could have arrived.
  */
 class LocalNetworksTests {
 

@@ -24,7 +24,7 @@ class RecentLocalAddressesTests {
 		assertThat(this.addresses.contains(source(1))).isTrue();
 		this.now = Duration.ofSeconds(31).toNanos();
 		assertThat(this.addresses.contains(source(1)))
-			.as("an address expires after 30 s, because another socket may reuse its port")
+			.as("a former local socket address is forgotten after 30 s, because its port might be reused")
 			.isFalse();
 		assertThat(this.addresses.contains(source(2))).isTrue();
 		assertThat(this.addresses.contains(source(3))).isFalse();
