@@ -48,7 +48,7 @@ class MessageSizeTests {
 			// Allow a minute for the call, because encrypting a large message is slow on
 			// a busy machine
 			assertThat(messenger.call(B, "length", new byte[limit - HEADER_BYTES], Integer.class, Duration.ofMinutes(1))
-				.join()).as("a message below the limit is still delivered over the same link")
+				.join()).as("after oversized messages were refused, a message below the limit is delivered")
 				.isEqualTo(limit - HEADER_BYTES);
 			assertThat(b.getMessageStatistics().dropped()).isZero();
 		}

@@ -137,8 +137,8 @@ class MessageTypesTests {
 			assertFails(c.call(A, "mirror", TupleTerm.of(mark, BinaryTerm.ofUtf8("4"), AtomTerm.of("x")), CALL_TIMEOUT),
 					Reason.REQUEST_UNREADABLE, Side.THERE, "cannot read the request");
 			c.send(A, "mirror", TupleTerm.of(mark, BinaryTerm.ofUtf8("lll"), Term.of(List.of())));
-			// The link must still work. The reply is a string, because the handler reads
-			// an Erlang atom as a string.
+			// The link must still work after the malformed messages. The handler receives
+			// the Erlang atom ok as a Java string, so it replies with the string "ok".
 			assertThat(c.call(A, "mirror", AtomTerm.of("ok"), CALL_TIMEOUT).get(10, TimeUnit.SECONDS))
 				.hasToString("{'$java',<<\"s\">>,<<\"ok\">>}");
 			assertThat(c.links()).hasSize(1);
