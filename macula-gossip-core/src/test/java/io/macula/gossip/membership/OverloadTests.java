@@ -93,9 +93,10 @@ class OverloadTests {
 	}
 
 	/**
-	 * Covers the longest time for which a dead node can stay marked as up. The remote
-	 * node sends only two announcements, 20 s apart. The local node therefore wrongly
-	 * assumes that the remote node announces itself every 20 s.
+	 * Tests the worst case for detecting a dead node. The timeout for a remote node grows
+	 * with the observed gap between its announcements. Here, the remote node sends two
+	 * announcements 20 s apart, and then dies. An overload of the local node delays the
+	 * detection further.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "0, 38400", "60000, 53400" })

@@ -218,9 +218,9 @@ class ReconnectTests {
 	}
 
 	/**
-	 * An attacker can keep announcing a wrong port under a real node's name. Every second
-	 * dial therefore ignores the announced port and asks EPMD for the port. This test
-	 * records such a dial as a dial to port 0.
+	 * Connection attempts must alternate between the announced port and the port that
+	 * EPMD reports. Otherwise, an attacker could block the link by announcing a wrong
+	 * port under a real node's name. In this test, port 0 stands for an EPMD look-up.
 	 */
 	@Test
 	void whenDialsFailShouldAlternateBetweenTheAnnouncedPortAndAnEpmdLookUp() {
