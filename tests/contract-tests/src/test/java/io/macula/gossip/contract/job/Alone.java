@@ -17,8 +17,8 @@ enum Alone {
 			"spring.autoconfigure.exclude=io.macula.gossip.autoconfigure.leader.GossipLeaderAutoConfiguration"),
 
 	/**
-	 * Standalone mode. The {@code interfaces} property keeps the test off the real
-	 * network, even if standalone mode is ignored.
+	 * Standalone mode. The {@code interfaces} property is a safeguard: if a bug makes the
+	 * node use the network anyway, it uses only the loopback interface.
 	 */
 	STANDALONE("macula.gossip.standalone=true", "macula.gossip.interfaces=127.0.0.1");
 

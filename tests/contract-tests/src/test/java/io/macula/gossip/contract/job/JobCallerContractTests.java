@@ -147,8 +147,9 @@ class JobCallerContractTests {
 	}
 
 	/**
-	 * A new leader starts a catch-up run to replace the first run of a job, which the
-	 * instance skipped before it was elected.
+	 * An instance skips a job's first run if it is not the leader yet. Once elected, it
+	 * runs the job to catch up. This test calls the job while that catch-up run is still
+	 * in progress.
 	 */
 	@Test
 	void whenAJobCallsAnotherJobThatIsCatchingUpShouldSkipTheCallAndWarn(CapturedOutput output) throws Exception {

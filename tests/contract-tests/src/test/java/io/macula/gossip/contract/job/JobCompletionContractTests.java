@@ -146,8 +146,8 @@ class JobCompletionContractTests {
 			closed.complete(true);
 		};
 		this.steps.mayContinue.complete(true);
-		// close() must not wait for the job that called it. Such a wait would last 20 s,
-		// so allow only 15 s.
+		// If close() wrongly waited for the job that called it, it would block for 20 s.
+		// The 15 s limit detects that.
 		assertThat(closed).succeedsWithin(Duration.ofSeconds(15));
 		assertThat(Warnings.in(output)).isEmpty();
 	}
@@ -176,7 +176,8 @@ class JobCompletionContractTests {
 	}
 
 	/**
-	 * Controls the single long run of a job, and records its steps.
+	 * Lets a test block and release a running job, and records the steps that the job has
+	 * completed.
 	 */
 	static class Steps {
 
