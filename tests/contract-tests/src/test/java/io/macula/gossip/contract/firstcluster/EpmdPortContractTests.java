@@ -30,10 +30,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for a node whose EPMD port is taken by another program. The node must stay
- * healthy, even when it is alone, unless it needs EPMD. A setting such as
- * {@code erlang-nodes} makes it need EPMD. The log and the Actuator endpoint must explain
- * the cause and the fix.
+ * Tests for a node whose EPMD port is taken by another program. A node that does not need
+ * EPMD must stay healthy, even if it has no links. A node needs EPMD if, for example,
+ * {@code macula.gossip.erlang-nodes} is set. The log and the Actuator endpoint must
+ * explain the port conflict and how to fix it.
  */
 @Tag("slow")
 @Tag("gate")
@@ -162,7 +162,8 @@ class EpmdPortContractTests {
 
 	/**
 	 * How the program that occupies the EPMD port treats a connection. {@code CLOSES}
-	 * imitates an EPMD that runs in a container.
+	 * closes the connection without a reply, as an EPMD in a container does when a node
+	 * outside that container tries to register.
 	 */
 	enum Program {
 

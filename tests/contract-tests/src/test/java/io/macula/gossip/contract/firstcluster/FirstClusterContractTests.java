@@ -280,8 +280,8 @@ class FirstClusterContractTests {
 	}
 
 	/**
-	 * Wait for a log line with the given reason, and check that the endpoint shows that
-	 * reason too.
+	 * Wait for a log line that gives {@code reason} as the cause of a problem. Check that
+	 * the Actuator endpoint shows the same reason.
 	 */
 	private static String awaitLine(Host host, String start, String reason) throws InterruptedException {
 		Pattern pattern = Pattern.compile(start + ".*(" + reason + ")");

@@ -169,8 +169,9 @@ class InMemoryFirstClusterContractTests {
 	}
 
 	/**
-	 * A configuration file and the environment both set a variable such as
-	 * {@code MACULA_GOSSIP_SECRET}, and only differing values cause the log message.
+	 * Sets the same key, such as {@code MACULA_GOSSIP_SECRET}, in a configuration file
+	 * and as an environment variable. The starter must log that the file's entry is
+	 * ignored only if the two values differ.
 	 */
 	@ParameterizedTest
 	@CsvSource(quoteCharacter = '`', textBlock = """
