@@ -147,8 +147,10 @@ class ElectionLoopTests {
 	}
 
 	/**
-	 * The warning suggests keep-alive if the instance has been ready, and otherwise says
-	 * that the instance has never been ready.
+	 * An instance logs a warning if it stops before a leader has run its start-up task.
+	 * If the application had become ready, the warning suggests
+	 * {@code spring.main.keep-alive=true}. Otherwise it says that the application has
+	 * never been ready.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "true,keep-alive,never been ready", "false,never been ready,keep-alive" })

@@ -180,8 +180,9 @@ class ElectionSimulationTests {
 
 	@Test
 	void clusterShouldHaveOneLeaderIfAnyNodeIsStillLinkedToAMajority() {
-		// Always include random seed 3729, which produces a rare case. The leader has
-		// just enough votes, and its voters would prefer a different candidate.
+		// Always include random seed 3729, because it produces a rare case: the leader
+		// has the smallest possible majority, while the nodes that vote for it rank
+		// another candidate higher.
 		forSeeds(List.of(3729), (random) -> {
 			int size = SimulatedElection.size(random);
 			SimulatedElection cluster = joined(random, size, size / 2 + 1);
@@ -312,7 +313,7 @@ class ElectionSimulationTests {
 				cluster.run(SETTLE, NOTHING);
 				for (SimulatedElection.Node node : cluster.nodes()) {
 					assertThat(cluster.leaders())
-						.as("each node has exactly one leader for its environment; nodes: %s", cluster.nodes())
+						.as("each node has exactly one leader for its macula.gossip.environment; nodes: %s", cluster.nodes())
 						.filteredOn(
 								(leader) -> node.environment.isEmpty() ? leader.name().equals(cluster.leaderAt(node))
 										: leader.environment.isEmpty() || leader.environment.equals(node.environment))
@@ -411,8 +412,8 @@ class ElectionSimulationTests {
 	}
 
 	/**
-	 * Start nodes one after the other, so that the first is the leader and the second is
-	 * its successor.
+	 * Create a cluster whose nodes join one at a time. The first node becomes the leader,
+	 * and the second node is next in line to lead.
 	 */
 	private static SimulatedElection joined(Random random, int size, int minimum) {
 		SimulatedElection cluster = new SimulatedElection(random, minimum);

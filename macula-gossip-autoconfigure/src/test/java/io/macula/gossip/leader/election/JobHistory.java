@@ -31,8 +31,9 @@ final class JobHistory {
 	private final Map<SimulatedJob, List<long[]>> forgotten = new HashMap<>();
 
 	void started(SimulatedInstance instance) {
-		// A job's last run is remembered only by active instances that declare the job.
-		// Without such an instance, earlier missed runs need not be reported.
+		// A new instance learns when a job last ran from other active instances that have
+		// the same job. If there are none, it cannot detect earlier missed runs. Do not
+		// expect a log message about those runs.
 		for (SimulatedJob job : instance.jobs.keySet()) {
 			if (this.instances.stream().noneMatch((other) -> other.node.active && other.jobs.containsKey(job))) {
 				forgotten(job, instance.startedAt);
@@ -57,8 +58,9 @@ final class JobHistory {
 	}
 
 	/**
-	 * Record a period in which instances could not share their state. Runs missed in that
-	 * period need not be reported.
+	 * Record a period in which some instances could not communicate. If a scheduled job
+	 * misses a run in that period, {@link #check} does not require a log message about
+	 * it.
 	 */
 	void separated(long from, long to) {
 		this.separations.add(new long[] { from, to });
@@ -80,8 +82,9 @@ final class JobHistory {
 	}
 
 	/**
-	 * Verify every recorded job execution. Also verify each cron run that was due by
-	 * {@code until}. It must have been executed or, where required, reported as missed.
+	 * Verify the recorded job executions, for example that none ran on a follower. Also
+	 * verify that each cron run due by {@code until} was executed or logged as missed.
+	 * The log message is optional in some cases, such as a network partition.
 	 */
 	void check(long until) {
 		List<SimulatedInstance.Run> runs = runs();
@@ -125,8 +128,9 @@ final class JobHistory {
 			// Spring does not trigger a job while its previous run is waiting or
 			// executing. A run that falls due during that time does not count as missed.
 			boolean covered = runs.stream().anyMatch((run) -> run.due <= due && due <= run.end);
-			// A former leader may become unreachable while running the job. The new
-			// leader skips the job until it detects the failure, so allow 7 s.
+			// An old leader may become unreachable while it is running the job. The new
+			// leader assumes that the job is still running until it detects the failure.
+			// So accept skipped runs for up to 7 s after the old leader's run ends.
 			covered |= !isFaultFree(due, due)
 					&& runs.stream().anyMatch((run) -> run.outlastedTerm && run.due <= due && due - 7_000 <= run.end);
 			long next = runs.stream()
@@ -162,9 +166,10 @@ final class JobHistory {
 	}
 
 	/**
-	 * Return whether any leader in the given period did not declare the job. Followers
-	 * then log that the leader lacks the job, instead of reporting each missed run. A
-	 * leader counts for 2 s after its term ends, because followers notice the end late.
+	 * Return whether, in the given period, the leader was an instance that does not have
+	 * the job (for example, an older version). Followers do not log each missed run in
+	 * that case. The check includes the 2 s before the period, because followers need
+	 * time to notice a change of leader.
 	 */
 	private boolean leaderLackedJob(SimulatedJob job, long from, long to) {
 		for (Term term : this.terms) {

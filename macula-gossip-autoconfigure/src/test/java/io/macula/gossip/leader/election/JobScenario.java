@@ -116,9 +116,9 @@ final class JobScenario {
 	}
 
 	/**
-	 * Record which jobs may lose their execution history when the given instance leaves.
-	 * The history is kept only in memory. An instance may need 3 s after start-up to
-	 * receive it.
+	 * Record the jobs whose last run time may be lost when the given instance leaves.
+	 * That time survives only if another active instance with the same job has received
+	 * it. This method assumes that an instance has received it 3 s after starting.
 	 */
 	private void leaving(SimulatedInstance instance) {
 		long now = this.cluster.millis();
@@ -155,8 +155,9 @@ final class JobScenario {
 
 	private void renameFollower() {
 		SimulatedElection.Node node = any(active()).node;
-		// Renaming a node closes its links, so unsent job reports would be lost. Rename
-		// only a follower that has already reported the end of its last job.
+		// Renaming a node closes its links. A former leader may still need those links to
+		// tell the other nodes that its last job has ended. Rename a follower only if it
+		// has no such message left to send.
 		if (!node.isLeader() && node.candidate.hasReportedLastRun() && !this.cluster.leaders().isEmpty()) {
 			int granted = node.timesGranted;
 			node.rename(2 + this.random.nextInt(8));
@@ -167,8 +168,9 @@ final class JobScenario {
 	}
 
 	/**
-	 * Reset an instance's links if the cluster is stable. A link reset does not count as
-	 * a fault, so every job must still run exactly once when it is due.
+	 * Close an instance's links and let them reconnect, but only if all nodes are linked
+	 * and agree on the leader. Jobs must still run exactly once during this short
+	 * interruption.
 	 */
 	private void reset(SimulatedInstance instance) {
 		this.application.run(3_000);
@@ -182,8 +184,9 @@ final class JobScenario {
 	}
 
 	/**
-	 * Return whether the follower has received the leader's claim to leadership directly.
-	 * Only such a follower waits for the leader to reconnect after a link reset.
+	 * Return whether {@code node} has learned who leads from the leader itself, and not
+	 * only from other nodes. If so, {@code node} waits for the leader to reconnect when
+	 * the link between them is reset.
 	 */
 	private static boolean follows(SimulatedElection.Node node, SimulatedElection.Node leader) {
 		return node.candidate.hasReportedLastRun() && node.candidate.election()
@@ -214,8 +217,9 @@ final class JobScenario {
 		if (kind != 0) {
 			this.application.history.separated(from, this.cluster.millis());
 		}
-		// The fault may have dropped a message about a job that ran shortly before.
-		// Therefore record the fault as starting 2 s earlier.
+		// A job may have run just before the fault, and the message that tells the other
+		// nodes may have been lost. The job can then run twice. To allow that, start the
+		// recorded fault period 2 s early.
 		this.application.history.fault(from - 2_000, this.cluster.millis());
 	}
 

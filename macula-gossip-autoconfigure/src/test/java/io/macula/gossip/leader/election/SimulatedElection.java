@@ -116,8 +116,8 @@ final class SimulatedElection {
 	}
 
 	/**
-	 * Return the leaders that would start a job now. This excludes a leader that has just
-	 * resumed from a pause.
+	 * Return the leaders that may start a job now. A leader that was paused is excluded
+	 * until it has confirmed that it is still the leader.
 	 */
 	List<Node> acting() {
 		return leaders().stream().filter((node) -> !node.loop.isLeadInDoubt()).toList();
@@ -263,8 +263,8 @@ final class SimulatedElection {
 			boolean closed = !this.nodes.contains(other) || !other.name.equals(node.links.get(other).name());
 			if (silence > node.silentSteps || (closed && this.random.nextBoolean())) {
 				node.unlink(other, !closed);
-				// If the other node is paused, it cannot detect a timeout itself. It sees
-				// a closed connection instead.
+				// Close the other end of the link too. A paused node runs no timers, so
+				// it sees a closed connection instead of a timeout.
 				other.unlink(node, !closed && !other.isPaused());
 			}
 		}
@@ -481,14 +481,16 @@ final class SimulatedElection {
 
 		@Override
 		public void awaitPauseCheck() {
-			// Nothing to wait for, because SimulatedInstance holds back jobs after a
-			// pause. It releases them once the node knows whether it still leads.
+			// The real implementation blocks a job until a leader that was paused knows
+			// whether it still leads. SimulatedInstance starts no jobs during that time,
+			// so there is nothing to block here.
 		}
 
 		@Override
 		public void awaitLostLeader() {
-			// Nothing to wait for: the simulation queues node-down listener calls instead
-			// of blocking a thread
+			// The real implementation blocks until a disconnected leader reconnects or is
+			// considered down. The simulation has no threads to block, so it queues the
+			// calls to node-down listeners instead.
 		}
 
 		@Override

@@ -79,7 +79,7 @@ final class SimulatedInstance {
 	void nodeDown(NodeName name) {
 		Runnable run = () -> {
 			assertThat(this.node.isLeader() && !this.node.isLinked(name))
-				.as("node %s must be the leader, and have no link to %s, to run its node-down listener", this.node,
+				.as("node %s runs its node-down listener only as the leader and while %s is disconnected", this.node,
 						name)
 				.isTrue();
 			this.released.add(name);
