@@ -9,8 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
- * Tests for {@link FinalField}. The tests use a record, because any attempt to set a
- * record's field by reflection throws an exception.
+ * Tests that {@link FinalField} writes a field only if the value changes. The tests
+ * detect a write by using a record's field, because writing such a field throws an
+ * exception.
  */
 class FinalFieldTests {
 
