@@ -32,9 +32,9 @@ class NativeImageAdviceTests {
 	public static final class Program {
 
 		public static void main(String[] arguments) throws InterruptedException {
-			// This record overrides equals() to simulate a missing reflection hint. In a
-			// native image, the library treats such a record like a record without a
-			// hint.
+			// The starter does not support cache keys that are records with a custom
+			// equals(). In a native image, it attributes any unsupported record to a
+			// missing reflection hint. This record therefore triggers the hint warning.
 			record Sku(int number) {
 
 				@Override
