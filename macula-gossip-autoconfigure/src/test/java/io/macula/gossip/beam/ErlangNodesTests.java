@@ -75,7 +75,8 @@ class ErlangNodesTests {
 	}
 
 	/**
-	 * The node is configured as {@code shop@127.0.0.1}, but its real name is
+	 * The JVM lists the Elixir node as {@code shop@127.0.0.1} in
+	 * {@code macula.gossip.erlang-nodes}, but the Elixir node calls itself
 	 * {@code shop@127.0.0.2}.
 	 */
 	@Test

@@ -39,9 +39,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * Tests Phoenix.PubSub under production conditions: broadcasts during start-up, bursts,
- * outages and Ecto values. The Elixir node is listed in
- * {@code macula.gossip.erlang-nodes}.
+ * Tests Phoenix.PubSub under production conditions: broadcasts during start-up, message
+ * bursts and outages. Also tests payloads from Ecto, Elixir's database library. The JVM
+ * finds the Elixir node through {@code macula.gossip.erlang-nodes}.
  */
 @RequiresBeam
 @Tag("slow")
