@@ -188,8 +188,8 @@ class ContextCombinationsTests {
 		}
 
 		/**
-		 * Return the auto-configuration classes in the hidden packages. The class names
-		 * are separated by commas.
+		 * Return the comma-separated names of the auto-configuration classes that the
+		 * test hides from the class loader.
 		 */
 		String missingAutoConfigurations() {
 			List<String> missing = List.of(missing());

@@ -52,8 +52,8 @@ class ContextTreeTests {
 						assertThat(each.getBean(Listeners.class).fromEventListener)
 							.containsExactly(NodeName.of("second@127.0.0.1"));
 					}
-					// Skip the parent context's GossipListener bean. The child context
-					// hides it by defining a bean with the same name.
+					// The GossipListener bean in 'parent' is not checked. It receives no
+					// events, because a bean with the same name in 'context' hides it.
 					for (ApplicationContext each : List.of(context, child, grandchild)) {
 						assertThat(each.getBean(Listeners.class).fromGossipListener)
 							.containsExactly(NodeName.of("second@127.0.0.1"));

@@ -18,8 +18,9 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link NoWebServerAdvice}. Each application runs in a child process, because
- * the advice depends on which other threads are alive in the JVM.
+ * Tests the warning that {@link NoWebServerAdvice} logs when no thread keeps an
+ * application running. Each application runs in a child process, because threads of the
+ * test JVM could suppress the warning.
  */
 @Tag("slow")
 class NoWebServerAdviceTests {

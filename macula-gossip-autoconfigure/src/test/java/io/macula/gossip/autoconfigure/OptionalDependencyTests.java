@@ -24,8 +24,8 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests which beans exist when parts of Actuator are missing. Each test starts an
- * application on a class path without the given jars.
+ * Tests which beans exist when parts of Actuator are missing. The tests remove jars from
+ * the class path and then start an application.
  */
 @Tag("once")
 @Tag("slow")

@@ -59,8 +59,8 @@ class PropertyBindingTests {
 
 	PropertyBindingTests() {
 		bind("enabled", "true", (context) -> context.getBean(GossipClusterService.class).isRunning(), true);
-		// This test needs a running service to read the properties back.
-		// GossipStartupTests covers auto-startup=false.
+		// Leave auto-startup enabled, because this test reads the property values from a
+		// running service. GossipStartupTests covers auto-startup=false.
 		bind("auto-startup", "true", (context) -> service(context).isAutoStartup(), true);
 		// StandaloneTests covers standalone=true, which would override most of the other
 		// properties here

@@ -25,8 +25,8 @@ import org.springframework.context.event.EventListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests which threads are virtual and which are platform threads. Two linked nodes
- * authenticate each other, exchange messages and resolve a peer's host name.
+ * Tests which of a node's threads are virtual and which are platform threads. To make
+ * those threads start, each test links two nodes and sends messages between them.
  */
 class ThreadsTests {
 
