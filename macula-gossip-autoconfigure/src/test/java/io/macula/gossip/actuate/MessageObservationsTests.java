@@ -81,7 +81,8 @@ class MessageObservationsTests {
 	}
 
 	/**
-	 * Any further handler name is tagged as {@code handler=other}.
+	 * The {@code handler} tag shows the first 100 distinct handler names. All later names
+	 * are tagged as {@code handler=other}.
 	 */
 	@Test
 	void handlerTagShouldBeLimitedTo100DistinctNames() throws Exception {

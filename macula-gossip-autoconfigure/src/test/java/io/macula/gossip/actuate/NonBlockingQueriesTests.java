@@ -19,7 +19,8 @@ import org.springframework.test.util.ReflectionTestUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that status queries never wait for the state lock.
+ * Tests that queries such as {@code getNodes()} and the health check do not block while
+ * another thread holds the lock on the node's membership state.
  */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class NonBlockingQueriesTests {
