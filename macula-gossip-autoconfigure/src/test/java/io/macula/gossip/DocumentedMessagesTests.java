@@ -38,8 +38,8 @@ class DocumentedMessagesTests {
 	private static final Pattern EXPLANATION = Pattern.compile("\"explanation\": \\[\\n\\s*\"(.*)\"");
 
 	/**
-	 * The announcement results that are not refusals. The documented table of refusal
-	 * reasons must omit them.
+	 * The results for which a node does not refuse a received datagram. They must not
+	 * appear in the table of refusal reasons in {@code docs/troubleshooting.md}.
 	 */
 	private static final Set<AnnouncementResult> NOT_REFUSED = EnumSet.of(AnnouncementResult.ACCEPTED,
 			AnnouncementResult.PROOF, AnnouncementResult.OWN);
