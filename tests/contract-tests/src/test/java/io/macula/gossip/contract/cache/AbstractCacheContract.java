@@ -154,8 +154,9 @@ abstract class AbstractCacheContract {
 	}
 
 	/**
-	 * While the cache writer deletes a row, a remote eviction clears the cache and a
-	 * reader loads the old value again.
+	 * Tests a race in a write-through cache. While the cache is deleting a database row,
+	 * an eviction from another instance clears the cache. A reader then caches the row,
+	 * which has not been deleted yet.
 	 */
 	@Test
 	void staleValueLoadedDuringAWriteThroughDeleteShouldNotStayCached() {
@@ -267,8 +268,9 @@ abstract class AbstractCacheContract {
 	}
 
 	/**
-	 * While the cache writer updates a row, a remote eviction clears the cache and a
-	 * reader loads the old value again.
+	 * Tests a race in a write-through cache. While the cache is updating a database row,
+	 * an eviction from another instance clears the cache. A reader then caches the row's
+	 * old value.
 	 */
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })

@@ -220,8 +220,8 @@ class CacheAdviceContractTests {
 	}
 
 	/**
-	 * A cache manager that listens only to events that every instance receives. The
-	 * starter must not warn about this manager.
+	 * A cache manager that clears its cache on events that every instance receives. Each
+	 * instance clears its own copy, so the starter must not warn about stale entries.
 	 */
 	static class ClusterAwareManager extends ConcurrentMapCacheManager {
 

@@ -156,8 +156,8 @@ class CacheBlockingContractTests {
 		});
 		commitDuringReads(cache, clears, 64, slow);
 		assertThat(this.changes.read(cache, "a", "unused")).isEqualTo("new");
-		// Allow more loads if the test clears the whole cache, because the starter
-		// repeats the clear() call in the background
+		// The starter repeats a clear() call in the background. That can drop the
+		// reloaded entry, so allow extra loads if the test clears the cache.
 		assertThat(loads).hasValueBetween(2, clears ? 4 : 2);
 	}
 

@@ -78,10 +78,11 @@ class Changes {
 	}
 
 	/**
-	 * Run a cache change on the sending instance, and wait until the receiving instance
-	 * has applied it. After the change, the sender evicts a marker entry from the
-	 * receiver's cache. Evictions arrive in order, so the wait ends when the marker is
-	 * gone. The marker also disappears if the sender crashes.
+	 * Run a cache change on the sender, and wait until the receiver has applied it. To
+	 * detect that moment, this method caches a marker entry on the receiver, and the
+	 * sender evicts the marker after the change. Evictions arrive in order, so the change
+	 * has been applied once the marker is gone. If the change stops the sender's node,
+	 * the receiver clears its caches, which also removes the marker.
 	 */
 	static void deliver(Cluster cluster, ApplicationContext sender, ApplicationContext receiver, Runnable change) {
 		Cache markers = receiver.getBean("markers", CacheManager.class).getCache("markers");

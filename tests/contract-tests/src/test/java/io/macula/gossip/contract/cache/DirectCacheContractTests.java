@@ -40,8 +40,9 @@ class DirectCacheContractTests extends AbstractCacheContract {
 	}
 
 	/**
-	 * While {@code Cache.put} writes a row, a remote eviction clears the cache and a
-	 * reader loads the old value again.
+	 * Tests a race in a write-through cache. While {@code Cache.put} is updating a
+	 * database row, an eviction from another instance clears the cache. A reader then
+	 * caches the row's old value.
 	 */
 	@Test
 	void staleValueLoadedDuringADirectWriteThroughPutShouldNotStayCached() {

@@ -24,8 +24,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 /**
- * Tests caches that are changed through JCache annotations. The log and the endpoint must
- * report these caches, because the annotations send no evictions.
+ * Tests caches that are changed through JCache annotations, such as {@code @CacheRemove}.
+ * These annotations do not evict entries on other instances. The log and the Actuator
+ * endpoint must point that out.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class JCacheAnnotationTests {

@@ -20,8 +20,9 @@ import org.ehcache.spi.loaderwriter.CacheLoaderWriter;
 public final class SideEffects {
 
 	/**
-	 * The recorder that the next {@link Table} will use. Ehcache instantiates {@code
-	 * Table} from an XML file, so the recorder cannot be a constructor argument.
+	 * Passes a {@code SideEffects} instance to the next {@link Table} that is created. A
+	 * constructor argument cannot be used, because Ehcache instantiates {@code Table}
+	 * from an XML file.
 	 */
 	static final ThreadLocal<SideEffects> CURRENT = new ThreadLocal<>();
 
@@ -105,7 +106,8 @@ public final class SideEffects {
 	}
 
 	/**
-	 * An Ehcache loader and writer that is invisible in JCache's configuration.
+	 * A cache loader and writer that stands in for a database table. It is configured in
+	 * Ehcache's XML file, so it cannot be detected through the JCache API.
 	 */
 	public static final class Table implements CacheLoaderWriter<Object, Object> {
 
