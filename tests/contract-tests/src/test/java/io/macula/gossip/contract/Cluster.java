@@ -107,9 +107,10 @@ public final class Cluster implements AutoCloseable {
 	}
 
 	/**
-	 * Make {@link #settle()} wait for the application's event listeners and cache
-	 * evictions. This method registers the in-memory network as a bean. As a side effect,
-	 * the application takes no part in leader election.
+	 * Register the in-memory network as a bean, so that {@link #settle()} can wait for
+	 * the application's event listeners and cache evictions. Do not use this method to
+	 * test leader election: an application with that bean becomes the leader only through
+	 * {@link GossipTestNetwork#grantLeadership()}.
 	 */
 	public void control(GenericApplicationContext context) {
 		context.registerBean("network", GossipTestNetwork.class, () -> (GossipTestNetwork) this.network);

@@ -81,9 +81,9 @@ class ThreadContractTests {
 			ApplicationContext second = cluster.start(Observers.class, properties);
 			become("ann", loader("plug-in"));
 			observeCallback("RPC", () -> {
-				// The RPC must still be pending when the callback is added. Restart the
-				// node, because an RPC waits for an unconnected target node only while
-				// the calling node is starting.
+				// The RPC must still be pending when the callback is added. An RPC to an
+				// absent node fails at once, unless the calling node has just started.
+				// Restart the calling node, so that the RPC waits.
 				Cluster.service(first).stop();
 				Cluster.service(first).start();
 				return first.getBean(ErlangRpc.class)
