@@ -18,9 +18,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests an application on Spring Boot 3.5 that uses both the starter and the Eureka
- * client. A listener for Eureka's {@link InstanceRegisteredEvent} must not receive the
- * starter's registration event. That could happen because Spring Cloud for Boot 3.5
- * ignores the event's type argument.
+ * client. A listener for {@code InstanceRegisteredEvent<EurekaInstanceConfigBean>} must
+ * not receive an {@link InstanceRegisteredEvent} from the starter. With Spring Cloud for
+ * Boot 3.5, the listener's type argument alone does not filter the events.
  */
 class EurekaOnSpringBoot3Tests {
 

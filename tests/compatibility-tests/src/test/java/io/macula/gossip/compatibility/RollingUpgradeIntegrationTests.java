@@ -44,8 +44,9 @@ class RollingUpgradeIntegrationTests {
 		}
 		replaceLeader(Build.CURRENT);
 		replaceLeader(Build.CURRENT);
-		// The first upgraded leader must have a follower that runs the previous release.
-		// Start one more old instance to be that follower.
+		// Start an instance of the previous release this time. It will still be running
+		// when an upgraded instance first becomes the leader, which tests an upgraded
+		// leader with an old follower.
 		replaceLeader(Build.BASELINE);
 		replaceLeader(Build.CURRENT);
 		replaceLeader(Build.CURRENT);
@@ -69,8 +70,8 @@ class RollingUpgradeIntegrationTests {
 	}
 
 	private void start(Build build) throws Exception {
-		// The long probe timeout keeps the leader in place while another JVM starts on a
-		// busy machine
+		// Starting a JVM can starve the leader of CPU. Use a long probe timeout, so that
+		// the other nodes do not mark the leader down.
 		Node node = Node.of(build, this.cluster, "--spring.application.name=sample",
 				"--macula.gossip.leader.enabled=true", "--macula.gossip.failure-detection.probe-timeout=30s",
 				"--job.cron=* * * * * *");
