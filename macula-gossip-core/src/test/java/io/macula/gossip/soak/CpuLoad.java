@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import io.macula.gossip.fixture.HostCluster;
 
 /**
- * Records CPU load on Linux. The load helps tests to explain a late event. Either the CPU
- * was busy, or a node waited for a timeout.
+ * Records CPU load on Linux. Tests use it to tell whether a membership event was late
+ * only because the machine was busy.
  */
 final class CpuLoad implements AutoCloseable {
 

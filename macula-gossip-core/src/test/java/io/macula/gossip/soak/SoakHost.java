@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 final class SoakHost implements AutoCloseable {
 
 	/**
-	 * Longest stall that is ignored, in milliseconds. A stall is a period in which the
-	 * process did not run. When the test pauses the process, the process records the end
-	 * of that pause slightly late. Without this threshold, the delay would count as a
-	 * stall during the next fault.
+	 * A stall is a period in which the process did not run. Stalls of up to this many
+	 * milliseconds are ignored. The process records the end of a deliberate pause
+	 * slightly late, so that pause can appear to overlap the next fault that the test
+	 * injects.
 	 */
 	private static final int MAX_IGNORED_STALL_MILLIS = 100;
 

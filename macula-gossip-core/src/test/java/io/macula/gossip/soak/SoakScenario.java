@@ -108,17 +108,17 @@ final class SoakScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Return the number of late events allowed under packet loss. Four are always
-	 * allowed, which covers two delayed links with one event at each end. One additional
-	 * late event is allowed for every thousand events.
+	 * Return how many membership events may be late under packet loss: four, plus one for
+	 * every thousand events. Four allows for two delayed links, because the nodes at both
+	 * ends of a link each report an event.
 	 */
 	int maxLateUnderLoss() {
 		return 4 + this.eventsUnderLoss / 1000;
 	}
 
 	/**
-	 * Return the number of events that were late because a process was stalled. The
-	 * stalled process ran either the reporting node or the node that went up or down.
+	 * Return the number of up and down events that were late because a node's process
+	 * temporarily did not run.
 	 */
 	int lateDueToStalls() {
 		return this.lateDueToStalls;
@@ -185,8 +185,9 @@ final class SoakScenario implements AutoCloseable {
 
 	/**
 	 * Wait until every node has the expected membership after a change, such as a crash.
-	 * Then assert that all up and down events came in time. Under packet loss, late
-	 * events are only counted. Time during which the CPU was busy is added to the limit.
+	 * Then assert that all up and down events came within the time limit. The limit is
+	 * extended by the time for which the CPU was busy. While packet loss is on, this
+	 * method counts late events instead of failing.
 	 * @param change a description of the change
 	 * @param since the time of the change, in milliseconds on the machine's monotonic
 	 * clock
@@ -218,9 +219,9 @@ final class SoakScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Return the extra time allowed for a node whose process was stalled. It is the
-	 * length of the stalls plus a grace period. During the grace period, a resumed node
-	 * marks no remote node down.
+	 * Return how many milliseconds to add to a time limit because the node's process
+	 * temporarily did not run. The result is the lost time plus a grace period, because a
+	 * node that has just resumed waits before it marks other nodes down.
 	 */
 	private long stallAllowance(String node, long since) {
 		long millis = this.hosts.get(number(node) - 1).stalledMillisSince(since);

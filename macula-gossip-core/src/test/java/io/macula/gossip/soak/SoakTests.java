@@ -50,9 +50,9 @@ class SoakTests {
 	private static final Duration UNRESPONSIVE = Duration.ofMillis(4950);
 
 	/**
-	 * Time to reconnect after a network fault. A connection attempt times out after 5 s.
-	 * The back-off then takes one interval. The next announcement triggers a new attempt
-	 * within one more interval.
+	 * Time to reconnect after a network fault ends. It is the sum of three waits: 5 s for
+	 * a pending connection attempt to time out, 1.5 s of back-off, and up to 1.5 s for
+	 * the next announcement, which triggers a new attempt.
 	 */
 	private static final Duration HEALED = Duration.ofMillis(5000 + 2 * 1500);
 
@@ -250,10 +250,10 @@ class SoakTests {
 	}
 
 	/**
-	 * Drop all packets from one host to another, in that direction only. Turn off random
-	 * packet loss, so that the packet that closes a link is not lost. Without that
-	 * packet, the remote node would notice the closed link too late. It still receives
-	 * announcements, so it would wait for the keep-alive timeout ({@code tick-time}).
+	 * Drop all packets from host A to host B, in that direction only. B detects the fault
+	 * and closes its links to A. A still receives B's announcements, so it relies on the
+	 * packets that close those links. Turn off random packet loss, so that those packets
+	 * reach A in time.
 	 */
 	private void oneWayLoss() {
 		this.scenario.setPacketLoss(false);
