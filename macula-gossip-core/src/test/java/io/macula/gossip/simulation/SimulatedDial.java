@@ -21,8 +21,8 @@ final class SimulatedDial {
 	int nameSentAt;
 
 	/**
-	 * Whether the dialling node has sent its challenge response. The accepting node
-	 * establishes the link when that response arrives.
+	 * Whether the dialling node has answered the handshake's authentication challenge.
+	 * The accepting node establishes the link when that answer arrives.
 	 */
 	boolean responseSent;
 

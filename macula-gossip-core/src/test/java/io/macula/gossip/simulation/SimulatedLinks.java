@@ -11,10 +11,12 @@ import org.jspecify.annotations.Nullable;
  * 0.2 s, 0.4 s and so on. A host resets connections if its node process has ended. An
  * unreachable host does not respond.
  * <p>
- * If two nodes dial each other at the same time, the node with the higher index wins. An
- * established link is replaced only after a probe on it goes unanswered. Nodes send no
- * UDP challenge before they dial, which matches a real cluster that has no secret or
- * cookie.
+ * If two nodes dial each other at the same time, the connection from the node with the
+ * higher index is kept. If a linked node dials again, the accepting node first probes the
+ * existing link. It accepts the new connection if the probe goes unanswered.
+ * <p>
+ * Nodes do not authenticate each other over UDP before they dial. A real cluster also
+ * skips that step if it has no secret or cookie.
  */
 final class SimulatedLinks {
 
@@ -114,8 +116,9 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * Drop the dials and links of a node whose process is about to end. Remote nodes see
-	 * the links close only if the ending node's host stays reachable.
+	 * Drop the connection attempts and links of a node whose process is about to end. If
+	 * {@code withHost} is true, the host fails too, so remote nodes are not notified that
+	 * the links have closed.
 	 */
 	void end(SimulatedNode node, boolean withHost) {
 		node.dials.values().forEach((dial) -> dial.over = true);
@@ -191,9 +194,9 @@ final class SimulatedLinks {
 	}
 
 	/**
-	 * Send the challenge response, so that the accepting node can establish the link. If
-	 * both nodes are dialling, the node with the higher index delays its response. It
-	 * waits for the other node's handshake to end.
+	 * Answer the handshake's authentication challenge, so that the accepting node can
+	 * establish the link. If two nodes dial each other at once, the node with the higher
+	 * index waits for its incoming handshake to end before it answers.
 	 */
 	private void sendResponse(SimulatedNode here, SimulatedDial dial, int until) {
 		SimulatedDial other = dial.from.accepting.get(here.index);
