@@ -37,10 +37,10 @@ final class FloodScenario implements AutoCloseable {
 	private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("gossip.flood.seconds", 1));
 
 	/**
-	 * Maximum time for a new node to join during a flood. Floods of a minute or more run
-	 * on an otherwise idle machine, so the documented limit of one second applies.
-	 * Shorter floods may run on a busy machine, so their limit is four seconds. In four
-	 * seconds, TCP can retry a dropped connection attempt twice.
+	 * Maximum time for a new node to join during a flood. The documented limit is one
+	 * second. That limit is enforced only for floods of a minute or more, which are meant
+	 * to run on an idle machine. Shorter floods may run on a busy machine, so they allow
+	 * four seconds. That is enough for TCP to retry a connection attempt twice.
 	 */
 	private static final Duration UP_WITHIN = Duration.ofSeconds((LENGTH.toSeconds() < 60) ? 4 : 1);
 
@@ -70,8 +70,8 @@ final class FloodScenario implements AutoCloseable {
 	private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
 	/**
-	 * Maximum time to release resources. Nodes keep dialling a fake node name until 30 s
-	 * after its last announcement.
+	 * Maximum time for the nodes to release their resources after a flood. It must exceed
+	 * 30 s, because the nodes keep dialling the flood's fake nodes for that long.
 	 */
 	private static final Duration RELEASED_WITHIN = Duration.ofSeconds(45);
 
@@ -86,9 +86,9 @@ final class FloodScenario implements AutoCloseable {
 	private static final long MAX_HEAP_AFTER_FLOOD = 32 * MEGABYTE;
 
 	/**
-	 * Maximum heap that the five nodes keep once the fake names have expired. Their
-	 * announcement caches take 14 MB when full. Their other fixed-size tables take about
-	 * 6 MB.
+	 * Maximum heap growth that may remain after the five nodes have forgotten the flood's
+	 * fake nodes. The limit allows 14 MB for full announcement caches, and about 6 MB for
+	 * other fixed-size tables.
 	 */
 	private static final long MAX_HEAP_RETAINED = 24 * MEGABYTE;
 
@@ -105,10 +105,10 @@ final class FloodScenario implements AutoCloseable {
 	private static final int MAX_DESCRIPTORS = 6 * 100 + 256 + 1024;
 
 	/**
-	 * Maximum number of log lines per second during a flood. In distribution mode, the
-	 * limit applies to all nodes together, but even a short flood may cause two lines per
-	 * node. In heartbeat mode, the limit applies to each node, because every node logs
-	 * the fake nodes as up.
+	 * Maximum number of log lines per second during a flood. In heartbeat mode, this
+	 * limit is per node, because every node logs the flood's fake nodes as up. In
+	 * distribution mode, this limit is for the whole cluster. Two lines per node are
+	 * always allowed, however short the flood is.
 	 */
 	private static final int LINES_PER_SECOND = 2;
 
@@ -119,9 +119,9 @@ final class FloodScenario implements AutoCloseable {
 	private static final int QUEUED_LINES = 2;
 
 	/**
-	 * Additional log lines allowed when the flood's fake nodes accept connections and
-	 * never respond. These nodes register with the embedded EPMD, which has its own log
-	 * rate limit.
+	 * Additional log lines allowed for the embedded EPMD server during a {@code TARPIT}
+	 * flood. That flood registers fake nodes with the server. The server's log lines are
+	 * rate-limited separately from the nodes' log lines.
 	 */
 	private static final int EPMD_LINES = 10;
 
@@ -273,9 +273,9 @@ final class FloodScenario implements AutoCloseable {
 	}
 
 	/**
-	 * Record an event, unless it is a discovery event. In heartbeat mode, events about
-	 * fake nodes are skipped too. A flood causes so many of these events that recording
-	 * them would inflate the measured heap.
+	 * Record an event for later assertions. Skip every {@link NodeDiscoveredEvent} and,
+	 * in heartbeat mode, every event about a fake node. A flood causes so many such
+	 * events that storing them would distort the heap measurement.
 	 */
 	private void record(GossipEvent event) {
 		boolean fakeName = event.getNode().name().value().startsWith(Flood.FAKE_NAME_PREFIX);

@@ -32,8 +32,8 @@ class HeartbeatFloodTests {
 	}
 
 	/**
-	 * The flood's fake names fill the member table, because in heartbeat mode each name
-	 * counts as up until its announcements stop.
+	 * In heartbeat mode, an announcement is enough for a node to count as up. The fake
+	 * nodes that the flood announces therefore fill the membership table.
 	 */
 	@Test
 	@EnabledIfSystemProperty(named = "gossip.flood.seconds", matches = "..+")

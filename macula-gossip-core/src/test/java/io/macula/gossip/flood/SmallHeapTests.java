@@ -46,9 +46,8 @@ class SmallHeapTests {
 	private static final int MEGABYTE = 1024 * 1024;
 
 	/**
-	 * Number of entries in each metadata message. A node accepts no more entries than
-	 * this. Each value has about {@link #LENGTH} characters, which is close to the
-	 * maximum length of a value.
+	 * Number of entries in each metadata message that the test sends. This is the maximum
+	 * that a node accepts.
 	 */
 	private static final int KEYS = 64;
 
@@ -86,7 +85,8 @@ class SmallHeapTests {
 		this.script.close();
 		assertThat(victim.status()).contains("health UP");
 		assertThat(victim.log()).noneMatch((line) -> line.contains("OutOfMemoryError"));
-		assertThat(victim.seen(WITNESS)).as("the flooded node never reports the witness node as down").hasSize(1);
+		assertThat(victim.seen(WITNESS)).as("the flooded node reports its healthy peer as up once, and never as down")
+			.hasSize(1);
 		assertThat(witness.seen(VICTIM)).hasSize(1);
 	}
 

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests five nodes of an open cluster while another process announces 1,000 fake names.
- * No real node may go down, and a restarted node must link with all other nodes again.
- * The nodes dial the fake names, because each name's host matches the sender's address.
- * Each such dial reaches a tarpit: a port that accepts connections and never responds.
+ * Tests five nodes without a secret while another process announces 1,000 fake nodes. The
+ * real nodes dial the fake nodes and reach a tarpit: a port that accepts connections and
+ * never responds. No real node may go down, and a restarted node must link with all other
+ * real nodes again.
  */
 @Tag("alone")
 @Tag("once")
@@ -30,7 +30,7 @@ class TarpitFloodTests {
 		try (FloodScenario scenario = new FloodScenario(ConnectionMode.DISTRIBUTION,
 				(builder) -> builder.links((links) -> links.setCookie(CookieChoice.OPEN_CLUSTER)))) {
 			assertThat(scenario.assertSurvives(Flood.Kind.TARPIT))
-				.as("the flooding process registered all 1000 names and accepted at least ten connections")
+				.as("the flood registered all 1000 fake nodes with EPMD and accepted at least ten connections")
 				.matches("sent \\d{3,} for 1000 of 1000 names, which caught [1-9]\\d+ connections");
 			scenario.assertResourcesReleased();
 		}

@@ -30,9 +30,10 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for a tarpit: a host that announces hundreds of node names, accepts connections
- * and never responds. The cluster is open, so its nodes dial every announced name whose
- * host matches the sender's address.
+ * Tests that real nodes still link while a tarpit is on the network. A tarpit is a host
+ * that announces hundreds of fake nodes, accepts connections and never responds. The
+ * cluster has no secret, so the real nodes accept these announcements and dial the
+ * tarpit.
  */
 @Tag("alone")
 @Timeout(90)
