@@ -57,9 +57,9 @@ class NamespaceAddressTests {
 	}
 
 	/**
-	 * A node must end up named after its host's main IPv6 address. That address is
-	 * unusable until duplicate address detection finishes. A link-local address may
-	 * become usable first.
+	 * A new IPv6 address is unusable until the kernel finishes duplicate address
+	 * detection. A starting node might therefore find only its host's link-local address.
+	 * Once the main address is usable, the node name must contain that address.
 	 */
 	@Test
 	void nodeShouldUseItsIpv6AddressOnceDuplicateAddressDetectionFinishes() {
@@ -108,8 +108,8 @@ class NamespaceAddressTests {
 					join(List.of(broadcast, links, heartbeat, mixedLinks.with(fewer), mixedHeartbeat.with(fewer)))));
 			List.of(broadcast, links, heartbeat).forEach((settings) -> awaitUpOnce(settings, hosts));
 
-			// Host 4 lists hosts 1 to 3 as its peers. Without multicast, each of those
-			// three hosts therefore finds only host 4.
+			// In these two clusters, only host 4 has a peer list, which names hosts 1 to
+			// 3. Multicast is blocked, so hosts 1 to 3 find host 4 but not each other.
 			for (Settings settings : List.of(mixedLinks, mixedHeartbeat)) {
 				ClusterView mixed = new ClusterView(settings.cluster(), hosts);
 				await().until(() -> mixed.up(hosts.get(3)).size() == 3
@@ -203,9 +203,9 @@ class NamespaceAddressTests {
 	}
 
 	/**
-	 * A node must ignore datagrams from interfaces that it does not use. On Linux, such
-	 * datagrams can still reach its socket. This happens when another socket joins the
-	 * same IPv6 group on that interface.
+	 * A node that is configured for {@code eth0} must ignore datagrams that arrive on
+	 * {@code eth1}. Linux delivers those datagrams to the node's socket if any other
+	 * socket on the host has joined the same IPv6 multicast group on {@code eth1}.
 	 */
 	@Test
 	void nodeOnTwoIpv6LansShouldDiscoverNodesOnlyOnItsConfiguredInterfaces() {
@@ -270,8 +270,9 @@ class NamespaceAddressTests {
 	private record Settings(String cluster, List<String> settings) {
 
 		/**
-		 * Create settings that use the cluster name as the application name, because
-		 * linked nodes in one process need different names.
+		 * Create the settings of a node in the given cluster. The cluster name is also
+		 * used as the application name, which becomes part of the node name. This gives
+		 * each node in a process a unique name.
 		 */
 		private static Settings of(String cluster, String... settings) {
 			return new Settings(cluster, List.of("cluster=" + cluster, "app=" + cluster, INTERVAL)).with(settings);

@@ -69,8 +69,8 @@ class NamespaceClusterTests extends NamespaceFixture {
 				"down LINK_CLOSED");
 		this.heartbeat.assertSeen(cut, HostCluster.SILENT_WITHIN, blockedReceiver, this.heartbeat.names(blockedSender),
 				"down SILENT");
-		// Host 1 still receives announcements from host 2 and redials it, which must
-		// cause no further events
+		// Host 1 still receives announcements from host 2, so it keeps dialling host 2.
+		// These failed dials must not cause up or down events.
 		this.links.assertNothingMoreSeenFor(Duration.ofSeconds(4));
 
 		long healed = HostCluster.now();
@@ -94,8 +94,8 @@ class NamespaceClusterTests extends NamespaceFixture {
 		ClusterView.assertNothingSeenFor(Duration.ofSeconds(30), this.links);
 		long healed = HostCluster.now();
 		this.lan.run("heal");
-		// In heartbeat mode, three lost announcements in a row mark a node as down, so
-		// wait for such nodes to come back up
+		// The packet loss may have caused nodes in heartbeat mode to be reported as down.
+		// Give them time to come back up.
 		Awaitility.await().until(() -> HostCluster.now() > healed + HostCluster.UP_WITHIN.toMillis());
 		assertThat(this.heartbeat.isFullMesh()).isTrue();
 		for (ClusterView.Observation seen : this.heartbeat.observations(this.hosts, this.heartbeat.names(this.hosts))) {

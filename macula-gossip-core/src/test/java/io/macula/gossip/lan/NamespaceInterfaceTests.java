@@ -24,9 +24,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class NamespaceInterfaceTests extends NamespaceFixture {
 
 	/**
-	 * Maximum time to open a link after failed dials. A node backs off for one
-	 * announcement interval after the first failure, and for two intervals after the
-	 * second failure. It then dials when the next announcement arrives.
+	 * Maximum time to open a link after two failed dials. After the second failure, the
+	 * dialling node waits for up to two announcement intervals. It then dials again when
+	 * the remote node's next announcement arrives.
 	 */
 	private static final Duration LINKED_AFTER_FAILURES_WITHIN = HostCluster.UP_WITHIN
 		.plus(Duration.ofMillis(1500).multipliedBy(2));
@@ -47,17 +47,17 @@ class NamespaceInterfaceTests extends NamespaceFixture {
 
 		this.links.assertSeen(moved, HostCluster.UP_WITHIN, others, after, "up");
 		this.heartbeat.assertSeen(moved, HostCluster.UP_WITHIN, others, moved(heartbeatNames), "up");
-		// Wait for the process to print its new name, which can happen after the other
-		// nodes have received that name
+		// The address change renames the host's nodes. Their process might not have
+		// printed the new names yet, even though the other nodes already know them.
 		Awaitility.await().untilAsserted(() -> {
 			assertThat(this.links.names(List.of(moving))).isEqualTo(after);
 			assertThat(this.heartbeat.names(List.of(moving))).isEqualTo(moved(heartbeatNames));
 		});
-		// The node cannot close its links from the lost address, so the other nodes
-		// report the old name as UNRESPONSIVE
+		// The old IP address is gone, so the node cannot close its old links cleanly. The
+		// other nodes time out and report its old name as UNRESPONSIVE.
 		this.links.assertSeen(moved, HostCluster.UNRESPONSIVE_WITHIN, others, before, "down UNRESPONSIVE");
-		// The node cannot send a leave message from the lost address, so the other nodes
-		// in heartbeat mode report the old name as SILENT
+		// The old IP address is gone, so the node cannot send a leave message from it. In
+		// heartbeat mode, the other nodes time out and report its old name as SILENT.
 		this.heartbeat.assertSeen(moved, HostCluster.SILENT_WITHIN, others, heartbeatNames, "down SILENT");
 		this.links.assertSeen(moved, HostCluster.UP_WITHIN, List.of(moving), this.links.names(others), "down STOPPED",
 				"up");

@@ -41,16 +41,17 @@ class NamespaceNameTests extends NamespaceFixture {
 			assertThat(duplicate.count("links", AnnouncementResult.CONFLICT)).isPositive();
 			assertThat(duplicate.count("heartbeat", AnnouncementResult.CONFLICT)).isPositive();
 			assertThat(duplicate.up("links")).isEmpty();
-			// Any host can send an announcement with a duplicate name, so the conflict
-			// must not change a node's health status
+			// A name conflict must not affect the health status. Otherwise any host could
+			// make a node unhealthy by announcing that node's name.
 			assertThat(owner.status("links")).contains("health UP");
 			assertThat(owner.status("heartbeat")).contains("health UP");
 			assertThat(witness.status("links")).contains("health UP");
 			assertThat(duplicate.status("links"))
 				.anyMatch((line) -> line.matches("member .* DISCOVERED .*not_allowed.*another live node.*"));
 			duplicate.stop();
-			// The first node must stay up. The duplicate's leave message does not count,
-			// because it comes from a different address.
+			// The stopped duplicate sends a leave message with the original node's name.
+			// The original node must stay up, because the message is not from its
+			// address.
 			ClusterView.assertNothingSeenFor(Duration.ofSeconds(2), this.links, this.heartbeat);
 		}
 		assertThat(List.of(owner, witness)).allMatch(JvmPeer::isAlive);

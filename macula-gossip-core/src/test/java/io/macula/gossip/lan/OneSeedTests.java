@@ -82,8 +82,8 @@ class OneSeedTests {
 		this.lan.run("exec", 1, "nft",
 				"add table ip count; add chain ip count out { type filter hook output priority 0; }; add counter ip count unicast; "
 						+ "add rule ip count out ip daddr 10.77.0.0/24 counter name unicast");
-		// Wait for three consecutive intervals without a unicast packet. Such a gap is
-		// possible because a link sends a keep-alive only every ten intervals.
+		// Wait until no unicast packet has been sent for 4.5 s. Links do send unicast
+		// keep-alives, but only every 15 s, so the 4.5 s fit between two keep-alives.
 		Awaitility.await()
 			.during(Duration.ofMillis(4500))
 			.atMost(Duration.ofSeconds(60))

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for containers with published ports, and for sidecar proxies. Hosts 4 and up are
- * the containers.
+ * Tests for nodes behind address translation: in a container with published ports, or
+ * behind a sidecar proxy. Hosts 4 to 6 of the simulated LAN act as the containers.
  */
 @Tag("slow")
 @Tag("once")
