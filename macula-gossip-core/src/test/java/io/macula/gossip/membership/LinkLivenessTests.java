@@ -115,9 +115,10 @@ class LinkLivenessTests {
 	}
 
 	/**
-	 * The probe must not be sent much earlier than the suspect-after timeout. TCP
-	 * retransmits a lost probe with exponential back-off. For an early probe, the next
-	 * retransmission could come too late to keep the node up.
+	 * A silent node must be probed only shortly before its {@code suspect-after} timeout
+	 * expires. If the probe is lost, TCP retransmits it at ever longer intervals. Had the
+	 * probe been sent much earlier, those intervals could grow so long that a healthy
+	 * node is marked down before the next retransmission.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "10000, 8650", "3150, 1800", "2000, 1800", "1000, 1000" })
@@ -159,8 +160,9 @@ class LinkLivenessTests {
 	}
 
 	/**
-	 * A node that sends no metadata is probed only when its announcements stop, and only
-	 * announcements from the IP address of its link count.
+	 * A linked non-JVM node is probed only if it has sent announcements and then stops
+	 * sending them. Announcements from an IP address other than the link's address must
+	 * not count as sent by that node.
 	 */
 	@Test
 	void announcementsFromAnotherAddressShouldNotCauseProbesOfALinkedNode() throws Exception {
@@ -255,7 +257,8 @@ class LinkLivenessTests {
 	}
 
 	/**
-	 * Return all effects except the repeated UDP probes of a suspected node.
+	 * Return the recorded actions of {@link Membership}, except for UDP probes. A UDP
+	 * probe is recorded as {@code ask}.
 	 */
 	private List<String> effectsWithoutUdpProbes() {
 		return this.effects.stream().filter((effect) -> !effect.startsWith("ask")).toList();

@@ -32,7 +32,8 @@ class LocalHealthBoundaryTests {
 	}
 
 	/**
-	 * The result must be the same whether the timer or the receiver thread resumes first.
+	 * After a process pause, either the failure detection timer or the UDP receiver
+	 * thread may run first. Failure detection must be postponed equally in both cases.
 	 */
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
@@ -71,11 +72,13 @@ class LocalHealthBoundaryTests {
 		assertThat(health.detectFrom()).isEqualTo(resumedAt);
 		long next = resumedAt + LATE + 1;
 		health.ticked(next, resumedAt);
-		assertThat(health.detectFrom()).as("after failure detection has resumed, a late tick postpones it again")
+		assertThat(health.detectFrom())
+			.as("once the first postponement has ended, a timer that fires late postpones failure detection again")
 			.isEqualTo(next + INTERVAL / 2);
 		health.ticked(next + 1, next);
 		health.ticked(next + LATE + 2, next + 1);
-		assertThat(health.detectFrom()).as("a late tick after a punctual tick postpones failure detection")
+		assertThat(health.detectFrom())
+			.as("failure detection is postponed when the timer fires on time once and then fires late")
 			.isEqualTo(next + LATE + 2 + INTERVAL / 2);
 	}
 

@@ -127,7 +127,8 @@ class MembershipTests {
 		this.membership.receiverPolled(nanos(20_100));
 		receiveAnnouncement(A, 20_200);
 		this.membership.tick(nanos(20_800));
-		assertThat(this.effects).as("no node is marked down before the queued datagrams can be read")
+		assertThat(this.effects)
+			.as("after the receiver thread resumes, it gets time to read queued datagrams before a node is marked down")
 			.doesNotContain("down b@host SILENT");
 		tickEvery500(21_000, 21_500);
 		assertThat(this.effects).contains("down b@host SILENT").doesNotContain("down a@host SILENT");
@@ -156,7 +157,7 @@ class MembershipTests {
 		}
 		assertThat(open.announcementReceived(NodeName.of("c@host"), new InetSocketAddress(OTHER_ADDRESS, PORT), 0,
 				nanos(6000)))
-			.as("when an address's quota is full, a new node replaces one of its down nodes")
+			.as("when an IP address has reached its node limit, a new node replaces a down node from that address")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(open.view().size()).isEqualTo(65);
 	}

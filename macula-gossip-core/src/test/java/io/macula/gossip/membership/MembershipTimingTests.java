@@ -18,8 +18,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the exact times at which {@link Membership} dials, replies to and forgets an
- * unlinked node.
+ * Tests for the timing of {@link Membership} for a remote node that has no link. The
+ * tests check when that node is dialled, when its announcement is answered, and when it
+ * is removed from the membership table.
  */
 class MembershipTimingTests {
 
@@ -54,9 +55,9 @@ class MembershipTimingTests {
 	}
 
 	/**
-	 * Failure detection must pause between two runs. The minimum pause is 1 ms per 100
-	 * nodes, capped at 1 % of the announcement interval. So 1,000 nodes give 10 ms, but
-	 * 3,000 nodes give only 15 ms.
+	 * Failure detection must wait between two runs. The wait is 1 ms per 100 nodes, which
+	 * is 10 ms for 1,000 nodes. For 3,000 nodes, the wait is only 15 ms, because it is
+	 * capped at 1 % of the announcement interval.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "1000, 10", "3000, 15" })
@@ -245,10 +246,12 @@ class MembershipTimingTests {
 		this.membership.announcementReceived(A, other, 0, 2);
 		assertThat(source()).isEqualTo(other);
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 3);
-		assertThat(source()).as("when a node links from a different IP address, its UDP source address is cleared")
+		assertThat(source())
+			.as("the source address of a node's announcements is forgotten when it links from another IP address")
 			.isNull();
 		receiveAnnouncement(4);
-		assertThat(source()).as("an announcement from the IP address of the link sets the node's UDP source address")
+		assertThat(source())
+			.as("the source address of an announcement is stored if its IP address matches the node's link")
 			.isEqualTo(SOURCE);
 	}
 
