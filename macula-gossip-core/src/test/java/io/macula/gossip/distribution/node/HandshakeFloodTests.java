@@ -91,9 +91,10 @@ class HandshakeFloodTests {
 	}
 
 	/**
-	 * A handshake thread must stop waiting when its connection is evicted. Each
-	 * connection here uses the name of a linked node. Its thread therefore probes the
-	 * existing link and waits for a response.
+	 * Each connection in this test claims the name of a node that is already linked. The
+	 * thread that handles such a connection waits to see whether the existing link still
+	 * responds. If the node closes the connection to make room for a newer one, that
+	 * thread must stop waiting.
 	 */
 	@Test
 	void connectionsThatReuseTheNameOfALinkedNodeShouldNotLeakThreads() throws Exception {
@@ -128,7 +129,7 @@ class HandshakeFloodTests {
 			return claim.isOpen();
 		}
 		catch (SocketException ex) {
-			// The node closed the connection before the name was sent
+			// The node closed the connection before the test could send a node name
 			return false;
 		}
 	}

@@ -146,7 +146,7 @@ class HostileLinkTests {
 			}
 			silent.setSoTimeout(250);
 			assertThatExceptionOfType(SocketTimeoutException.class)
-				.as("at most two concurrent dials go to the same host")
+				.as("the node makes at most two concurrent connection attempts to the same host")
 				.isThrownBy(silent::accept);
 			for (int i = 0; i < 6; i++) {
 				assertThat(a.next()).matches("failed s\\d@127\\.0\\.0\\.1: no link within 1000 ms.*");
@@ -171,17 +171,17 @@ class HostileLinkTests {
 			}
 			silent.setSoTimeout(250);
 			assertThatExceptionOfType(SocketTimeoutException.class)
-				.as("at most three concurrent dials go to nodes that were never linked")
+				.as("at most three concurrent connection attempts go to nodes that were never linked")
 				.isThrownBy(silent::accept);
 			assertThat(accepted).extracting(Socket::getLocalAddress)
-				.as("the three concurrent dials go to three different hosts")
+				.as("the three concurrent connection attempts go to three different hosts")
 				.doesNotHaveDuplicates();
 			connect(a, "127.0.0.4", silent.getLocalPort(), 7, true);
 			connect(a, "127.0.0.5", silent.getLocalPort(), 8, true);
 			silent.setSoTimeout(2000);
 			accepted.add(silent.accept());
 			silent.setSoTimeout(250);
-			assertThatExceptionOfType(SocketTimeoutException.class).as("at most four dials run concurrently")
+			assertThatExceptionOfType(SocketTimeoutException.class).as("at most four connection attempts run at once")
 				.isThrownBy(silent::accept);
 		}
 	}
@@ -263,7 +263,7 @@ class HostileLinkTests {
 			assertThat(a.next()).startsWith("failed evil@127.0.0.1: ");
 			evil.setSoTimeout(1);
 			assertThatExceptionOfType(SocketTimeoutException.class)
-				.as("the node does not redial with its incoming-only cookie")
+				.as("the node does not retry with the cookie that is meant only for incoming connections")
 				.isThrownBy(evil::accept);
 		}
 	}

@@ -109,8 +109,9 @@ class JavaLinkTests {
 				TestNode b = start("b", (options) -> options.cookies(TWO, three))) {
 			a.connect("b@127.0.0.1");
 			assertThat(a.next()).isEqualTo("up b@127.0.0.1 hidden");
-			// Node a opens one connection per cookie. Node b handles each connection on a
-			// separate thread, so its events can arrive in either order.
+			// Node a connects twice: first with a cookie that node b refuses, then with
+			// the shared cookie. Node b handles the two connections on separate threads,
+			// so it can report the refusal and the new link in either order.
 			assertThat(List.of(b.next(), b.next())).satisfiesExactlyInAnyOrder(
 					(event) -> assertThat(event).startsWith("refused a@127.0.0.1 WRONG_COOKIE"),
 					(event) -> assertThat(event).isEqualTo("up a@127.0.0.1 hidden"));

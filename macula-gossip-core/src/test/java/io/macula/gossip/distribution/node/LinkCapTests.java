@@ -86,10 +86,10 @@ class LinkCapTests {
 	}
 
 	/**
-	 * The node under test accepts both a secret cookie and the publicly known default
-	 * cookie. This setup occurs while an open cluster migrates to a secret. A node that
-	 * uses the default cookie must connect from the address in its node name. A node that
-	 * uses the secret cookie may connect from any address.
+	 * A remote node that uses the publicly known default cookie must connect from the
+	 * address in its node name. A remote node that uses the secret cookie may connect
+	 * from any address. The node under test accepts both cookies, as it would while a
+	 * secret is being added to a running cluster.
 	 */
 	@Test
 	void nodeWithTheDefaultCookieShouldBeRefusedWhenItsNameDoesNotMatchItsAddress() throws Exception {

@@ -138,7 +138,7 @@ class LinkMemoryTests {
 			}
 			link.awaitRead();
 			assertThat(a.node().droppedMessages())
-				.as("messages to an unregistered name use no memory and do not count as dropped")
+				.as("messages to a nonexistent handler use no memory and do not count as dropped")
 				.isZero();
 			for (int i = 0; i < 30; i++) {
 				link.write(compressed("here"));
@@ -168,7 +168,7 @@ class LinkMemoryTests {
 			other.write(frame);
 			AtomicInteger more = new AtomicInteger(FRAME - frame.length);
 			Awaitility.await(
-					"the node drops both the slowly arriving frame and the second link's frame, for which no memory was free")
+					"the node drops two frames: one that arrives too slowly, and one for which no memory is free")
 				.until(() -> {
 					slowLink.output().write(0);
 					more.decrementAndGet();
@@ -242,7 +242,7 @@ class LinkMemoryTests {
 		assertThat(array.get().get()).hasSizeGreaterThan(IncomingFrames.PER_LINK_BYTES);
 		frames.close();
 		assertThat(memory.held()).isZero();
-		Awaitility.await("the frame buffer is garbage collected while the reader is still reachable").until(() -> {
+		Awaitility.await("the closed IncomingFrames lets its frame buffer be garbage collected").until(() -> {
 			System.gc();
 			return array.get().get() == null;
 		});

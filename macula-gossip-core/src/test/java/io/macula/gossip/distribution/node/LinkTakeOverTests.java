@@ -51,8 +51,8 @@ class LinkTakeOverTests {
 	}
 
 	/**
-	 * A link can be unresponsive merely because the remote node is paused. An
-	 * unauthenticated connection must therefore not be able to close the link.
+	 * A new connection with a wrong cookie must not close an existing link, even if that
+	 * link does not respond. The linked node might only be paused.
 	 */
 	@ParameterizedTest
 	@ValueSource(ints = { WireScript.CREATION, OTHER_CREATION })

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that {@link LinkTable} recovers after an {@link OutOfMemoryError} has interrupted
- * the clean-up of a dial or a link.
+ * Tests that {@link LinkTable} recovers from an {@link OutOfMemoryError} that is thrown
+ * while a connection attempt or a link is being cleaned up.
  */
 @Timeout(30)
 class MemoryShortageTests {

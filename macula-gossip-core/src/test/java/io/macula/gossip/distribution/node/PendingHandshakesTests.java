@@ -66,7 +66,7 @@ class PendingHandshakesTests {
 		this.permits.tryAcquire(from("10.0.0.1"));
 		this.permits.tryAcquire(from("10.0.0.2"));
 		assertThat(this.permits.tryAcquire(from("10.0.0.1")))
-			.as("an address that has just filled its quota cannot open another connection")
+			.as("an address that has just reached its handshake limit cannot open another connection")
 			.isFalse();
 		assertThat(this.permits.tryAcquire(from("10.0.0.4"))).isTrue();
 		assertThat(oldest.isClosed()).isTrue();
@@ -121,14 +121,14 @@ class PendingHandshakesTests {
 		assertThat(eight.tryAcquire(busy)).isTrue();
 		assertThat(eight.tryAcquire(from("2001:db8::1"))).isTrue();
 		assertThat(eight.tryAcquire(from("2001:db8::1")))
-			.as("one IPv6 address gets at most half of its network's quota")
+			.as("one IPv6 address may use at most half of the handshakes allowed for its network")
 			.isFalse();
 		FakeSocket other = from("2001:db8::2");
 		assertThat(eight.tryAcquire(other)).isTrue();
 		assertThat(eight.tryAcquire(from("2001:db8::3"))).isTrue();
 		advanceMillis(100);
 		assertThat(eight.tryAcquire(from("2001:db8::4"))).isTrue();
-		assertThat(busy.isClosed()).as("the address with the most permits loses its oldest connection").isTrue();
+		assertThat(busy.isClosed()).as("the address with the most handshakes loses its oldest one").isTrue();
 		assertThat(other.isClosed()).isFalse();
 	}
 

@@ -133,10 +133,10 @@ final class RawLink implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until the real node has read everything written so far. This method asks to
-	 * monitor a nonexistent process, and waits for the error reply. A keep-alive would
-	 * not work, because the real node does not always answer one. That node also sends
-	 * keep-alives unprompted.
+	 * Wait until the real node has read everything written so far. This method sends a
+	 * request that the real node always answers, and waits for the reply. The request is
+	 * to monitor an Erlang process that does not exist. A keep-alive cannot serve as the
+	 * request, because the real node does not always answer one.
 	 */
 	void awaitRead() throws IOException {
 		AtomTerm node = AtomTerm.of(this.self.name().value());

@@ -85,7 +85,7 @@ class SimultaneousConnectTests {
 			}
 			for (TestNode node : nodes) {
 				assertThat(node.events().all("up")).hasSize(9).doesNotHaveDuplicates();
-				assertThat(node.events().all("")).as("the only events are one registration and nine link-up events")
+				assertThat(node.events().all("")).as("the node reports only its EPMD registration and nine links")
 					.hasSize(10);
 				assertThat(node.node().links()).hasSize(9);
 			}

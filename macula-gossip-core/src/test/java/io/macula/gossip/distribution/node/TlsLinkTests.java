@@ -174,8 +174,8 @@ class TlsLinkTests {
 	@ParameterizedTest
 	@CsvSource({ "tlsv1.2, false", "tlsv1.3, false", "tlsv1.2, true", "tlsv1.3, true" })
 	void erlangAndJavaNodesShouldLinkOverTlsInEitherDirection(String version, boolean verifyHost) throws Exception {
-		// Both node names use localhost, because OTP matches the host only against a
-		// certificate's DNS names, never against its IP addresses
+		// Both node names use localhost instead of 127.0.0.1. When Erlang/OTP verifies a
+		// host, it checks only the DNS names in the certificate, not the IP addresses.
 		try (TestNode java = tls("java@localhost", "node", verifyHost);
 				BeamNode beam = BeamNode.start(this.epmdPort, "-sname", "b@localhost", "-start_epmd", "false",
 						"-proto_dist", "inet_tls", "-ssl_dist_optfile", certificates.erlangOptions().toString(), "-ssl",

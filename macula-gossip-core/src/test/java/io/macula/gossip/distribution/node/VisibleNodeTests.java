@@ -14,9 +14,10 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a visible Java node does not disrupt Erlang/OTP's cluster-wide services.
- * Examples are {@code global}, {@code pg} and multicalls, which involve every visible
- * node.
+ * Tests that a Java node does not disrupt Erlang/OTP's cluster-wide services, such as
+ * {@code global}, {@code pg} and multicalls. The Java node joins as a visible node, which
+ * means that Erlang lists it in {@code nodes()}. These services contact every node in
+ * that list.
  */
 @RequiresBeam
 @Timeout(120)
