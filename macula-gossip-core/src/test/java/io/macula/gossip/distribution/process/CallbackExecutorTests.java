@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link CallbackExecutor}. A response callback must not run on the thread that
- * received the response. This rule applies while the executor is open.
+ * Tests for {@link CallbackExecutor}, which runs the callback when a remote call gets its
+ * response. Until the executor is closed, a callback must never run on the thread that
+ * received the response.
  */
 @Timeout(30)
 class CallbackExecutorTests {

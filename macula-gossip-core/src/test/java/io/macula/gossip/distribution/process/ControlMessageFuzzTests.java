@@ -30,9 +30,9 @@ class ControlMessageFuzzTests {
 	private static final ParserCost COST = new ParserCost(ControlMessageFuzzTests.class, 400);
 
 	/**
-	 * Number of bytes added to a frame's length for each compressed term. The parser may
-	 * allocate 400 bytes per input byte, so the added length allows it the memory to
-	 * decompress the term.
+	 * The extra memory allowance for decompressing one term, expressed in input bytes.
+	 * {@link #COST} lets the parser allocate 400 bytes per input byte. For each
+	 * compressed term, the test counts the frame as this many bytes longer.
 	 */
 	private static final long INFLATED = 2L * LIMITS.bytes() / 400 + LIMITS.elements();
 
