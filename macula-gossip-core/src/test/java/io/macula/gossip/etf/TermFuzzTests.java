@@ -21,9 +21,10 @@ class TermFuzzTests {
 	private static final ParserCost COST = new ParserCost(TermFuzzTests.class, 400);
 
 	/**
-	 * Number of bytes added to the length of a compressed input, so that {@link #COST}
-	 * allows the memory for decompression. That memory holds two buffers of the maximum
-	 * term size, plus the maximum number of decoded values.
+	 * The extra memory allowance for a compressed input, expressed in input bytes.
+	 * {@link #COST} limits memory by input length, so the test counts a compressed input
+	 * as this many bytes longer. The allowance covers two buffers of the maximum term
+	 * size, plus the maximum number of decoded values.
 	 */
 	private static final long INFLATED = 2L * LIMITS.bytes() / 400 + LIMITS.elements();
 

@@ -33,8 +33,8 @@ final class TermGenerator {
 	}
 
 	/**
-	 * Create a generator whose terms Erlang can parse from their printed form. The
-	 * generator therefore omits pids, ports, references and exported functions.
+	 * Create a generator of terms that can be printed and then parsed by Erlang. It
+	 * generates no pids, ports, references or exported functions.
 	 * @param random the source of randomness
 	 * @return the generator
 	 */
