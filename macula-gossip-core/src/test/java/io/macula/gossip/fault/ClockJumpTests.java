@@ -84,8 +84,8 @@ class ClockJumpTests {
 		assertThat(this.seenByOther.events).containsExactly("NodeDiscoveredEvent a@127.0.0.1",
 				"NodeUpEvent a@127.0.0.1");
 		other.stop();
-		// Node a ignores the leave message of node b, because their clocks differ by a
-		// day. The down reason is therefore not LEFT.
+		// The two clocks now differ by a day, so node a rejects the timestamp in node b's
+		// leave message. Node a therefore reports b as failed instead of LEFT.
 		String reason = (mode == ConnectionMode.HEARTBEAT) ? "SILENT" : "LINK_CLOSED";
 		await().until(() -> this.seen.events.contains("NodeDownEvent b@127.0.0.1 " + reason));
 	}

@@ -74,8 +74,8 @@ final class Debugger implements AutoCloseable {
 	}
 
 	/**
-	 * Throw {@link PeerProgram#FAULT} in the next thread that enters the given method and
-	 * has the given name prefix.
+	 * Make one thread throw {@link PeerProgram#FAULT} when it enters the given method.
+	 * Only a thread whose name starts with the given prefix is affected.
 	 * @param type the name of the class that declares the method
 	 * @param method the method name; the overload with the fewest parameters is used
 	 * @param thread the prefix of the thread name

@@ -27,9 +27,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
- * Tests for processes that have run out of file descriptors or most of their heap. Each
- * process runs one node in distribution mode and one node in heartbeat mode. Both nodes
- * use the default announcement interval.
+ * Tests for processes that have used up their file descriptors or most of their heap.
+ * Each process runs two nodes with the default announcement interval. One node opens TCP
+ * links (distribution mode). The other relies on UDP announcements alone (heartbeat
+ * mode).
  */
 @Tag("timed")
 @Timeout(90)
@@ -86,9 +87,10 @@ class ExhaustionTests {
 	}
 
 	/**
-	 * The test tries to cause an {@link OutOfMemoryError} at every step of opening a
-	 * link, so it opens many links at once. Each process therefore runs eight nodes, each
-	 * in a different cluster.
+	 * An {@link OutOfMemoryError} can occur at any step of opening a link, and the test
+	 * cannot choose the step. To make it likely that several different steps fail, the
+	 * test opens eight links while the heap is full. Two processes have only one link per
+	 * cluster, so each process joins eight clusters.
 	 */
 	@Test
 	@Tag("once")

@@ -186,9 +186,9 @@ class FaultySchedulerTests {
 	}
 
 	/**
-	 * Wait until the gossip loop's periodic task (its tick) has run three more times. A
-	 * tick is counted when it schedules the next tick. Counting announcements would not
-	 * work, because a node also sends them while its ticks are not running.
+	 * Wait until the gossip loop's periodic task has run three more times. Each run
+	 * schedules the next one, so this method counts calls to the scheduler. It cannot
+	 * count announcements, because a node sends them even when the task is not running.
 	 */
 	private void awaitTicks() {
 		int before = this.scheduledByTicks.get();
@@ -218,7 +218,8 @@ class FaultySchedulerTests {
 	}
 
 	/**
-	 * A scheduler that passes each task to the test's current {@code fault} function.
+	 * A scheduler that delegates to the {@code fault} field. A test sets that field to
+	 * make the scheduler throw an exception, lose a task or delay it.
 	 */
 	private final class FaultyScheduler implements TaskScheduler {
 

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for processes that the operating system pauses and resumes. Each process runs one
- * node in distribution mode and one node in heartbeat mode, with the default announcement
- * interval.
+ * Tests for processes that the operating system pauses and resumes. Each process runs two
+ * nodes with the default announcement interval. One node opens TCP links (distribution
+ * mode). The other relies on UDP announcements alone (heartbeat mode).
  * <p>
  * The test runs two groups of processes. The first group is idle. The second group sends
  * 500 kB per second on each link.
@@ -64,7 +64,8 @@ class PauseTests {
 		for (Lan lan : this.lans) {
 			lan.assertLongPauseSeen(begun, resumed);
 		}
-		// Wait long enough to see any down event that the second short pause might cause
+		// The last short pause ended at 8 s. Wait until 13.5 s, in case that pause causes
+		// a late down event.
 		await(begun, 13_500);
 		for (Lan lan : this.lans) {
 			lan.assertShortPausesUnseen();
@@ -79,8 +80,8 @@ class PauseTests {
 	}
 
 	/**
-	 * A cluster of three processes. The observer is never paused, the second process is
-	 * paused briefly, and the third process is paused for ten seconds.
+	 * A cluster of three processes. The first only observes the others and is never
+	 * paused. The second is paused briefly, and the third is paused for ten seconds.
 	 */
 	private static final class Lan implements AutoCloseable {
 
@@ -129,10 +130,10 @@ class PauseTests {
 					"down SILENT", "up");
 			assertDownInTime(this.links, begun, HostCluster.UNRESPONSIVE_WITHIN);
 			assertDownInTime(this.heartbeat, begun, HostCluster.SILENT_WITHIN);
-			// The process that was paused for ten seconds runs two nodes. Its
-			// distribution-mode node finds that the observer has closed the link. Its
-			// heartbeat-mode node must not report the observer as down, because the
-			// observer never stopped announcing itself.
+			// Check what the paused process reports after it resumes. In the cluster with
+			// TCP links, it finds that the observer has closed the link. In the cluster
+			// without links, it must not report the observer as down, because the
+			// observer kept announcing itself during the pause.
 			this.links.assertSeen(resumed, HostCluster.UP_WITHIN, subjects, this.links.names(observers),
 					"down LINK_CLOSED", "up");
 			this.heartbeat.assertNothingSeen(subjects, this.heartbeat.names(observers));

@@ -34,7 +34,8 @@ class PausedReceiverTests {
 	private static final NodeName RECEIVER = NodeName.of("receiver@127.0.0.1");
 
 	/**
-	 * Length of the pause. The pause ends before the sender would send a liveness probe.
+	 * How long the receiver's process is paused. The pause is too short to make the
+	 * sender check whether the receiver is still alive.
 	 */
 	private static final Duration PAUSE = Duration.ofMillis(1500);
 

@@ -62,9 +62,10 @@ class ReceiveOutageTests {
 	}
 
 	/**
-	 * An old announcement must not bring back a node that has left. Multicast and unicast
-	 * datagrams queue at separate sockets, which are read in turn. A leave message can
-	 * therefore overtake an earlier announcement.
+	 * An old announcement must not bring back a node that has left. A node receives
+	 * multicast and unicast datagrams on two sockets, and alternates between them. It can
+	 * therefore read a leave message from one socket while an older announcement is still
+	 * queued at the other.
 	 */
 	@Test
 	void nodeThatHasLeftShouldStayDownWhenItsOldAnnouncementArrivesLate() throws Exception {

@@ -46,11 +46,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests that two nodes of an open cluster reconnect within two seconds of a connection
- * reset. They must do so even if dials to other hosts hang or announcements are lost.
+ * Tests that two nodes without a secret reconnect within two seconds of a connection
+ * reset. They must do so even if connection attempts to other hosts hang or announcements
+ * are lost.
  * <p>
  * The nodes connect through TCP relays, so that the test can reset their connections.
- * Each node has its own EPMD. That EPMD maps the other node's name to a relay's port.
+ * Each node looks up the other node's port in its own EPMD (Erlang port mapper), where
+ * the test has registered a relay's port instead.
  */
 @Tag("alone")
 @Timeout(120)
@@ -62,8 +64,9 @@ class RelinkTests {
 	private static final NodeName B = NodeName.of("b@127.0.0.1");
 
 	/**
-	 * The announcement interval. It is short, so that a node can retry a failed dial
-	 * within the two-second limit for reconnecting.
+	 * The announcement interval, which also affects how soon a node retries a failed
+	 * connection attempt. It is short, because the tests allow only two seconds for
+	 * reconnecting.
 	 */
 	private static final Duration INTERVAL = Duration.ofMillis(500);
 
@@ -151,8 +154,9 @@ class RelinkTests {
 	}
 
 	/**
-	 * The unresponsive host accepts connections and never responds. That host announces
-	 * fifty node names per second, so both real nodes keep dialling it.
+	 * The test simulates a host that accepts connections and never responds. That host
+	 * announces fifty fake node names per second, so the two nodes under test keep
+	 * connecting to it.
 	 */
 	@Test
 	void unresponsiveHostShouldNotPreventOtherNodesFromReconnecting() throws Exception {

@@ -37,16 +37,19 @@ class ThreadErrorTests {
 	private static final String DEBUGGED = "patient@127.0.0.1";
 
 	/**
-	 * The name of the second node. It uses a host name, so that the debugged node runs a
-	 * DNS lookup. It sorts before {@link #DEBUGGED}, so that the debugged node's dial
-	 * wins if both nodes dial at once.
+	 * The name of the node that is not debugged. The name contains a host name instead of
+	 * an IP address, so that the debugged node runs a DNS lookup.
+	 * <p>
+	 * The name must also sort before {@link #DEBUGGED}. If two nodes connect to each
+	 * other at once, they keep the connection opened by the node whose name sorts last.
+	 * The test needs that node to be the debugged one.
 	 */
 	private static final String OTHER = "other@localhost";
 
 	/**
-	 * The places at which the debugger injects an error. Consecutive entries use
-	 * different threads, because the health status shows only the latest error of each
-	 * thread.
+	 * The places at which the debugger injects an error. Consecutive entries must use
+	 * different threads. The health status shows one error per thread, so the test could
+	 * otherwise mistake the previous error for the new one.
 	 */
 	private static final List<InjectionPoint> INJECTION_POINTS = List.of(
 			new InjectionPoint("service.runtime.AnnouncementReceiver", "received", "gossip-default-receive"),
@@ -64,8 +67,9 @@ class ThreadErrorTests {
 			InjectionPoint.unlogged("distribution.node.Dialer", "run", "gossip-dial-"),
 			new InjectionPoint("service.runtime.LinkInputs", "linkDown", "gossip-links-"),
 			InjectionPoint.unlogged("distribution.link.LinkTable", "reportUp", "gossip-dial-"),
-			// Keep this entry before any entry that restarts the debugged node. After a
-			// restart, the embedded EPMD may run in the other node.
+			// This entry needs the embedded EPMD server to run in the debugged node. Keep
+			// it before any entry that restarts that node, because the other node may
+			// take over as the EPMD server during the restart.
 			new InjectionPoint("distribution.epmd.EpmdServerLoop", "serveReady", "macula-epmd-"),
 			new InjectionPoint("distribution.node.PendingHandshakes", "tryAcquire", "gossip-accept-",
 					Cause.INCOMING_LINK),
@@ -97,7 +101,7 @@ class ThreadErrorTests {
 
 	@Test
 	void nodeShouldRecoverWhenAnyOfItsThreadsThrowsAnError() throws Exception {
-		// The first node to start runs the embedded EPMD
+		// Let the debugged node start first, so that it runs the embedded EPMD server
 		await().until(this.debugged::isReady);
 		JvmPeer other = start(List.of(), OTHER);
 		this.other = other;
@@ -147,9 +151,9 @@ class ThreadErrorTests {
 	}
 
 	/**
-	 * Control which node opens the link, because both nodes dial after a restart. For
-	 * {@code OUTGOING_LINK}, stop the debugged node from accepting connections. For
-	 * {@code INCOMING_LINK}, stop it from dialling.
+	 * Control which node opens the link after a restart, when both nodes try to connect.
+	 * For {@code OUTGOING_LINK}, stop the debugged node from accepting connections. For
+	 * {@code INCOMING_LINK}, stop the debugged node from opening connections.
 	 */
 	private static void holdOppositeDirection(Debugger debugger, Cause cause) {
 		if (cause == Cause.OUTGOING_LINK) {
@@ -162,13 +166,13 @@ class ThreadErrorTests {
 
 	private void trigger(Cause cause) {
 		switch (cause) {
-			// A restart closes and opens links, announces and registers names, and
-			// delivers events
+			// Restarting a node reaches most injection points, because it runs the code
+			// for links, announcements, EPMD registration and events
 			case START_OF_OTHER, OUTGOING_LINK -> Objects.requireNonNull(this.other).command("restart");
 			case OWN_START, INCOMING_LINK -> this.debugged.command("restart");
 			case CALL -> this.debugged.command("call");
-			// Make the debugged node verify a host. The announced host differs from the
-			// datagram's source address.
+			// Announce a node whose host differs from the datagram's source address. The
+			// mismatch makes the debugged node look up that host.
 			case ANNOUNCEMENT -> announce("stranger@127.0.0.9");
 			case SILENT_NODE -> announce("silent@localhost");
 		}
@@ -234,8 +238,7 @@ class ThreadErrorTests {
 	 * @param method the method name
 	 * @param thread the prefix of the thread name
 	 * @param cause the action that makes the thread reach the method
-	 * @param logged whether the error is logged. An error that is not logged appears only
-	 * as the last connection error of the remote node, which other tests check.
+	 * @param logged whether the test expects the error in the debugged node's log
 	 */
 	private record InjectionPoint(String type, String method, String thread, Cause cause, boolean logged) {
 
