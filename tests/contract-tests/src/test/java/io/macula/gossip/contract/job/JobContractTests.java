@@ -26,9 +26,9 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that jobs behave as they do in a single plain Spring instance. Each job must run
- * equally often, and on the same scheduler. This applies to a healthy cluster and to a
- * standalone instance.
+ * Tests that leader-only jobs behave as they would in a single Spring application without
+ * the starter. Each job must run as often as it would there, and on the same scheduler.
+ * The tests cover a healthy cluster and a standalone instance.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class JobContractTests {
@@ -90,8 +90,9 @@ class JobContractTests {
 	}
 
 	/**
-	 * The new leader must skip a delayed cron call that the old leader has already run,
-	 * but must still run the method when application code calls it.
+	 * A cron job becomes due while the follower's scheduler is busy. The leader runs the
+	 * job and shuts down, and the follower takes over. The new leader must skip its own
+	 * overdue run of the job. A direct call to the job's method must still run.
 	 */
 	@Test
 	void whenACronCallIsLateInAHandoverShouldSkipItButNotADirectCall() {
@@ -122,9 +123,9 @@ class JobContractTests {
 	}
 
 	/**
-	 * Run a scenario whose cron jobs are due in a few seconds. On a slow machine, that
-	 * time can pass while the jobs are being scheduled. The scenario then returns {@code
-	 * false} without asserting anything, and is repeated with a later due time.
+	 * Run a scenario that schedules cron jobs a given number of seconds ahead. On a slow
+	 * machine, the jobs can be overdue before they are all scheduled. The scenario then
+	 * returns {@code false}, and this method repeats it with more seconds.
 	 */
 	private void withEnoughLeadTime(IntPredicate scenario) {
 		for (int seconds = 2; !scenario.test(seconds); seconds *= 3) {

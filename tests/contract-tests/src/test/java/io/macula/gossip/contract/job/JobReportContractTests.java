@@ -33,9 +33,9 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the log messages and meters for jobs. If a job cannot run as it would in plain
- * Spring, the starter logs the difference once. The meters do not count skipped calls as
- * runs.
+ * Tests the log messages and meters for leader-only jobs. The starter logs unexpected
+ * behaviour once, such as a call that is skipped because there is no leader yet. The
+ * meters do not count skipped calls as runs.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class JobReportContractTests {

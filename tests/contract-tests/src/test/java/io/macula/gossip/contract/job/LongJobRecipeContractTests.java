@@ -88,8 +88,8 @@ class LongJobRecipeContractTests {
 		List<String> properties = new ArrayList<>(recipe);
 		properties.add(scheduler.property);
 		if (recipe.stream().noneMatch((line) -> line.startsWith(PHASE_TIMEOUT))) {
-			// A real long job outlasts the default phase timeout of 30 s. Shorten the
-			// timeout so that the test job outlasts it too.
+			// Spring waits 30 s per shutdown phase by default, and a real long job takes
+			// longer. Shorten that timeout so that the test job exceeds it too.
 			properties.add(PHASE_TIMEOUT + "=2s");
 		}
 		Cluster cluster = Cluster.onLoopback();
@@ -125,7 +125,7 @@ class LongJobRecipeContractTests {
 	}
 
 	/**
-	 * The first run of a job, which lasts until the test ends it.
+	 * The body of a job. Its first run blocks until the test releases it.
 	 */
 	static class Work {
 

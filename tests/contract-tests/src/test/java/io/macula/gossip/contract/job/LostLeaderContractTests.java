@@ -40,10 +40,11 @@ import org.springframework.scheduling.annotation.EnableAsync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests a follower that loses its link to the leader. The follower's node-down listener
- * then calls leader-only methods. These calls must run if the leader has crashed. They
- * must be skipped if only the link was reset. Reactive code and event loops cannot wait
- * to learn the cause. Their calls are therefore always skipped.
+ * Tests leader-only methods that a follower calls from its node-down listener, after
+ * losing its link to the leader. Such a call waits until the follower knows why the link
+ * was lost. If the leader has crashed, the follower takes over and runs the call. If the
+ * link was only reset, the call is skipped. Calls from reactive code or an event loop
+ * must not block, so they are always skipped.
  */
 @Tag("slow")
 @Requires(Lan.Possible.class)
@@ -74,8 +75,9 @@ class LostLeaderContractTests {
 		this.lan.run("firewall", 1, 45892, 22);
 		leader.kill();
 		follower.awaitLine("> returned"::equals);
-		// The reactive and event-loop calls cannot wait until the crash is confirmed.
-		// They are skipped, so only the two blocking calls are expected.
+		// The listener calls four leader-only methods. Two wait until the leader's crash
+		// is confirmed, and then run. The reactive call and the call on an event loop
+		// must not block, so they are skipped.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.untilAsserted(() -> assertThat(follower.printed("released")).as(follower::log)
@@ -116,10 +118,10 @@ class LostLeaderContractTests {
 		}
 
 		/**
-		 * Return whether this follower is linked to the leader and knows the leader's
-		 * link port. The check uses {@code awaitRefusal}, which returns a completed
-		 * future if the port is unknown. So the future can be cancelled only if the port
-		 * is known.
+		 * Return whether this follower is linked to the leader and knows the leader's TCP
+		 * port. If the port is unknown, {@code awaitRefusal} returns a completed future.
+		 * A completed future cannot be cancelled, so a successful {@code cancel} shows
+		 * that the port is known.
 		 */
 		private static boolean knowsPortOfLeader(ApplicationContext context) {
 			GossipClusterService cluster = context.getBean(GossipClusterService.class);

@@ -25,8 +25,9 @@ import org.springframework.context.ApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests an instance with {@code leader.candidate=false}. It tracks the leader with few
- * messages, and reports when there is no leader.
+ * Tests an instance with {@code leader.candidate=false}. The instance must learn which
+ * node is the leader without polling continuously. It must also log when there is no
+ * leader.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class NonCandidateContractTests {
