@@ -30,9 +30,10 @@ import org.springframework.util.PatternMatchUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests each setting in {@code settings.txt}. A lone node must be healthy. Two nodes must
- * link and elect one leader, even if only one has the setting. The exceptions are
- * settings that the manual requires to match on all nodes.
+ * Tests each setting in {@code settings.txt}. A single node with the setting must be
+ * healthy. Two nodes with the setting must link and elect one leader. If the manual
+ * allows the setting to differ between nodes, the test is repeated with the setting on
+ * only one of the two nodes.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class SettingsContractTests {
@@ -69,8 +70,9 @@ class SettingsContractTests {
 	}
 
 	/**
-	 * Each line of {@code settings.txt} gets its own cluster. The test starts one node of
-	 * every cluster up front, so that a single wait for warnings covers all clusters.
+	 * Each test case in {@code settings.txt} gets its own cluster. Checking that a node
+	 * logs no warning takes several seconds. To wait only once, the test starts the first
+	 * node of every cluster before that check.
 	 */
 	@TestFactory
 	@Tag("slow")

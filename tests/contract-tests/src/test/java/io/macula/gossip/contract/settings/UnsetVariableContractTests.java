@@ -42,10 +42,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * Tests how the starter treats an unresolved placeholder while an application's tests are
- * running. Normally it logs a warning and uses the property's default. For secrets,
- * cookies, cache names and metadata, it keeps the placeholder as literal text. If the
- * node uses the real network, start-up fails.
+ * Tests properties that refer to an unset variable, such as a production-only environment
+ * variable, in an application's own tests. For most properties, the starter logs a
+ * warning and uses the default. For secrets, cookies, cache names and metadata, it keeps
+ * the placeholder as literal text. In a test that uses the real network, start-up fails
+ * instead of falling back to a default.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class UnsetVariableContractTests {
@@ -57,7 +58,9 @@ class UnsetVariableContractTests {
 
 	private static final String CACHE_NAMES = "macula.gossip.cache.names";
 
-	/** The properties of the context that is loaded next. */
+	/**
+	 * The properties for the next application context that a test loads.
+	 */
 	private static String[] settings;
 
 	@ParameterizedTest
@@ -124,8 +127,9 @@ class UnsetVariableContractTests {
 	}
 
 	/**
-	 * Such a variable takes effect in {@code discovery.health-group}, but makes start-up
-	 * fail in {@code leader.enabled}.
+	 * The test defines a variable in a placeholder configurer bean, not in the
+	 * environment. The {@code discovery.health-group} property must resolve that
+	 * variable. Using such a variable in {@code leader.enabled} must make start-up fail.
 	 */
 	@Test
 	void variableFromAPlaceholderConfigurerShouldNotBeSilentlyIgnored() throws Exception {
