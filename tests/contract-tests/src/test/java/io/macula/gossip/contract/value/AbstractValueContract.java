@@ -105,9 +105,9 @@ abstract class AbstractValueContract {
 		List<String> results = new ArrayList<>();
 		for (Route route : Route.values()) {
 			String actual = send(SAMPLES.get(name), route, output);
-			// The sender of a response does not know which type the caller expects, so it
-			// warns only if data would be lost silently. For a response, accept the
-			// following results even if values.csv expects a warning.
+			// A node that sends a response does not know which type the caller expects,
+			// so it cannot predict whether the caller can read the value. For a response,
+			// accept these results even if values.csv expects the sender to warn.
 			boolean noWarningNeeded = route == Route.RESPONSE
 					&& Set.of("lost", "equal", "only the receiver warns").contains(actual);
 			results.add((noWarningNeeded && expected.equals("warns")) ? expected : actual);

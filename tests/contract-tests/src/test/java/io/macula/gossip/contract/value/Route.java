@@ -88,7 +88,8 @@ enum Route {
 	}
 
 	/**
-	 * A marker sent after each event, so that a lost event is detected without a timeout.
+	 * A marker event that is sent after each event under test. If the marker is the first
+	 * to arrive, the event under test was lost.
 	 */
 	@ClusterEvent("end")
 	record End(int number) {
