@@ -75,9 +75,9 @@ final class Applications extends LoopbackApplications {
 	 */
 	static void awaitAnswersFrom(ConfigurableApplicationContext caller, String... labels) {
 		RestClient client = caller.getBean(RestClient.Builder.class).build();
-		// The instance list must change promptly. LoadBalancer's cache expires after 35 s
-		// in any case, so wait only 10 s. Poll slowly, because each poll sends ten
-		// requests.
+		// Wait only 10 s. With a longer wait, the test could pass merely because
+		// LoadBalancer's cache expires after 35 s. Poll slowly, because each poll sends
+		// ten requests.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.pollInterval(Duration.ofMillis(100))

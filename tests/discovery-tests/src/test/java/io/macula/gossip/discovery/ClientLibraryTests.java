@@ -203,9 +203,9 @@ class ClientLibraryTests {
 	}
 
 	private static void awaitResponse(ConfigurableApplicationContext server, String path, String start) {
-		// The routes must be updated promptly, so wait only 10 s. After 30 s, a repeated
-		// HeartbeatEvent would refresh them in any case. After 35 s, LoadBalancer's cache
-		// would also expire. Poll slowly, so that a running route refresh can finish.
+		// Wait only 10 s. With a longer wait, the test could pass merely because a
+		// HeartbeatEvent is repeated after 30 s, or LoadBalancer's cache expires after 35
+		// s. Poll slowly, so that the gateway has time to refresh its routes.
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.pollInterval(Duration.ofMillis(100))
@@ -288,9 +288,9 @@ class ClientLibraryTests {
 
 		/**
 		 * Return a route locator that lets a test delay the next route refresh. The
-		 * locator must be one of Gateway's own classes. If the starter finds a custom
-		 * locator class, it repeats each HeartbeatEvent, and the extra refreshes could
-		 * hide stale routes.
+		 * locator must be one of Spring Cloud Gateway's own classes. With a custom class,
+		 * the starter would trigger extra route refreshes, which could correct stale
+		 * routes before the test notices them.
 		 */
 		@Bean
 		RouteLocator slowRoutes() {

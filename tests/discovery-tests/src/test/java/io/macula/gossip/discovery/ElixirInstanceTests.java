@@ -61,8 +61,8 @@ class ElixirInstanceTests {
 				RestClient client = caller.getBean(RestClient.Builder.class).build();
 				assertThat(client.get().uri("http://prices/").retrieve().body(String.class)).isEqualTo("Elixir");
 			}
-			// The instance must disappear as soon as its node stops. A stopped node is
-			// forgotten after 30 s in any case, so wait only 10 s.
+			// The instance must disappear as soon as its node stops. Wait only 10 s, or
+			// the test could pass merely because stopped nodes are forgotten after 30 s.
 			Awaitility.await().atMost(Duration.ofSeconds(10)).until(() -> discovery.getInstances("prices").isEmpty());
 		}
 	}

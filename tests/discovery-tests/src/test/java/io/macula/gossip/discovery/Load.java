@@ -53,8 +53,8 @@ final class Load implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until exactly the instances with the given labels answer. The check covers the
-	 * latest 100 calls, which must all have been recorded after the wait began.
+	 * Wait until the latest 100 calls were answered by exactly the instances with the
+	 * given labels. Calls recorded before this method was invoked do not count.
 	 */
 	void awaitAnswersOnlyFrom(String... labels) {
 		int start = outcomes().size();

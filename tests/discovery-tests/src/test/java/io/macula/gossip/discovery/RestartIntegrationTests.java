@@ -74,7 +74,7 @@ class RestartIntegrationTests {
 
 			other.signal("STOP");
 			assertThat(cluster.drain(Duration.ofMillis(200)))
-				.as("drain() returns false if a frozen node does not acknowledge it within the timeout")
+				.as("drain() returns false if a frozen node does not respond within the timeout")
 				.isFalse();
 			load.awaitAnswersOnlyFrom("steady");
 			other.signal("CONT");
