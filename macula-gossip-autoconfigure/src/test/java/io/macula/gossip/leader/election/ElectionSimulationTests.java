@@ -313,7 +313,8 @@ class ElectionSimulationTests {
 				cluster.run(SETTLE, NOTHING);
 				for (SimulatedElection.Node node : cluster.nodes()) {
 					assertThat(cluster.leaders())
-						.as("each node has exactly one leader for its macula.gossip.environment; nodes: %s", cluster.nodes())
+						.as("each node has exactly one leader for its macula.gossip.environment; nodes: %s",
+								cluster.nodes())
 						.filteredOn(
 								(leader) -> node.environment.isEmpty() ? leader.name().equals(cluster.leaderAt(node))
 										: leader.environment.isEmpty() || leader.environment.equals(node.environment))

@@ -85,7 +85,8 @@ class OutgoingFramesTests {
 			assertThat(frames.offer(new byte[] { i })).isTrue();
 		}
 		assertThat(frames.offerReply(new byte[] { 8 })).isTrue();
-		assertThat(frames.offerReply(new byte[] { 9 })).as("a queue that is full of data frames has spare capacity for only one call reply")
+		assertThat(frames.offerReply(new byte[] { 9 }))
+			.as("a queue that is full of data frames has spare capacity for only one call reply")
 			.isFalse();
 		assertThat(frames.offer(new byte[1])).isFalse();
 		for (byte i = 0; i < 9; i++) {

@@ -167,8 +167,8 @@ class LinkMemoryTests {
 				.until(() -> a.node().memory().incoming().held() == FRAME);
 			other.write(frame);
 			AtomicInteger more = new AtomicInteger(FRAME - frame.length);
-			Awaitility.await(
-					"the node drops two frames: one that arrives too slowly, and one for which no memory is free")
+			Awaitility
+				.await("the node drops two frames: one that arrives too slowly, and one for which no memory is free")
 				.until(() -> {
 					slowLink.output().write(0);
 					more.decrementAndGet();

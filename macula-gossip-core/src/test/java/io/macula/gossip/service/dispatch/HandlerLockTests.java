@@ -37,10 +37,11 @@ class HandlerLockTests {
 		CompletableFuture<ReentrantLock> next = CompletableFuture
 			.supplyAsync(() -> lock.acquire(this.stuck::incrementAndGet));
 		long begin = System.nanoTime();
-		Awaitility.await("the lock holder handles messages for 1.5 s, which exceeds the lock's 1 s timeout").until(() -> {
-			lock.handled();
-			return System.nanoTime() - begin > 3 * SECOND / 2;
-		});
+		Awaitility.await("the lock holder handles messages for 1.5 s, which exceeds the lock's 1 s timeout")
+			.until(() -> {
+				lock.handled();
+				return System.nanoTime() - begin > 3 * SECOND / 2;
+			});
 		assertThat(next).isNotDone();
 		lock.release(held);
 		assertThat(next.join()).isSameAs(held);
