@@ -196,7 +196,7 @@ class ElectionSimulationTests {
 				cluster.run(SETTLE, NOTHING);
 				List<SimulatedElection.Node> leaders = cluster.leaders();
 				assertThat(leaders)
-					.as("there is one leader if any node is linked to a majority, and none otherwise; nodes: %s",
+					.as("number of leaders (a leader needs links to a majority of the nodes); nodes: %s",
 							cluster.nodes())
 					.hasSize(cluster.nodes().stream().anyMatch((node) -> cluster.reach(node) > size / 2) ? 1 : 0);
 				cluster.run(Duration.ofSeconds(2), () -> assertThat(cluster.working()).isEqualTo(leaders));
@@ -313,8 +313,7 @@ class ElectionSimulationTests {
 				cluster.run(SETTLE, NOTHING);
 				for (SimulatedElection.Node node : cluster.nodes()) {
 					assertThat(cluster.leaders())
-						.as("each node has exactly one leader for its macula.gossip.environment; nodes: %s",
-								cluster.nodes())
+						.as("number of leaders in this node's environment, such as staging; nodes: %s", cluster.nodes())
 						.filteredOn(
 								(leader) -> node.environment.isEmpty() ? leader.name().equals(cluster.leaderAt(node))
 										: leader.environment.isEmpty() || leader.environment.equals(node.environment))

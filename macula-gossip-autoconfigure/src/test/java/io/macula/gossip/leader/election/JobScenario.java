@@ -184,9 +184,9 @@ final class JobScenario {
 	}
 
 	/**
-	 * Return whether {@code node} has learned who leads from the leader itself, and not
-	 * only from other nodes. If so, {@code node} waits for the leader to reconnect when
-	 * the link between them is reset.
+	 * Return whether {@code node} has received the leader's own claim to leadership. Only
+	 * then does {@code node} wait for the leader to reconnect when the link between them
+	 * is reset.
 	 */
 	private static boolean follows(SimulatedElection.Node node, SimulatedElection.Node leader) {
 		return node.candidate.hasReportedLastRun() && node.candidate.election()

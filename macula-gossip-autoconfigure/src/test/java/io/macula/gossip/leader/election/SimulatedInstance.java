@@ -79,7 +79,7 @@ final class SimulatedInstance {
 	void nodeDown(NodeName name) {
 		Runnable run = () -> {
 			assertThat(this.node.isLeader() && !this.node.isLinked(name))
-				.as("node %s runs its node-down listener only as the leader and while %s is disconnected", this.node,
+				.as("node %s runs the node-down listener, so it must be the leader and have no link to %s", this.node,
 						name)
 				.isTrue();
 			this.released.add(name);
