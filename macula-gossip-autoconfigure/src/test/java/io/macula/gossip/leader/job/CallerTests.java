@@ -74,7 +74,7 @@ class CallerTests {
 	}
 
 	@Test
-	void shouldRecognizeCallFromMembershipListener() {
+	void membershipListenerShouldBeClassifiedAsAClusterCaller() {
 		List<Caller> callers = new ArrayList<>();
 		Log logger = LogFactory.getLog(getClass());
 		new EventDispatcher(Runnable::run, 1, List.of(() -> List.of((event) -> callers.add(caller()))), List.of(),
