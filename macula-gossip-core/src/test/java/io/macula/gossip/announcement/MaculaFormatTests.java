@@ -73,7 +73,7 @@ class MaculaFormatTests {
 	@ParameterizedTest
 	@ValueSource(
 			strings = { "000000000000", "000000010000", "FFFFFFFFFFFF", "00000000x344", "0000B344", "00000000B344 " })
-	void whenSignatureFieldIsNotAPortShouldDecodeWithoutPort(String digits) {
+	void whenAnUnsignedAnnouncementHasAnInvalidPortShouldIgnoreThePort(String digits) {
 		byte[] datagram = bytes("MACULA_GOSSIP:orders-1@192.168.1.17|" + "0".repeat(52) + digits);
 		assertThat(decode(this.open, datagram)).isEqualTo(new Decoded.Announcement(NODE, 0));
 		assertThat(decode(this.signed, datagram)).isEqualTo(Decoded.Refusal.FORGED);
@@ -97,7 +97,8 @@ class MaculaFormatTests {
 			boolean onlyTheCaseOfADigit = new String(changed, StandardCharsets.ISO_8859_1).equalsIgnoreCase(
 					new String(datagram, StandardCharsets.ISO_8859_1)) && bit / 8 > NODE.value().length() + 14;
 			assertThat(decode(this.signed, changed).equals(accepted))
-				.as("with bit %d flipped, the datagram is accepted only if a signature hex digit changed case", bit)
+				.as("flipping bit %d invalidates the datagram, unless it only changes letter case in the signature",
+						bit)
 				.isEqualTo(onlyTheCaseOfADigit);
 		}
 	}
