@@ -60,7 +60,7 @@ class EpmdRegistryTests {
 		assertThat(last).hasValue(4294967295L);
 		assertThat(first).hasValue(4);
 		assertThat(last.getAsLong() % 3)
-			.as("the creation number changes on overflow even modulo 3, as sent to protocol version 5 nodes")
+			.as("old Erlang nodes see the creation number modulo 3, so that value must change too")
 			.isNotEqualTo(first.getAsLong() % 3);
 	}
 
