@@ -85,9 +85,7 @@ class OutgoingFramesTests {
 			assertThat(frames.offer(new byte[] { i })).isTrue();
 		}
 		assertThat(frames.offerReply(new byte[] { 8 })).isTrue();
-		assertThat(frames.offerReply(new byte[] { 9 }))
-			.as("a queue that is full of data frames has spare capacity for only one call reply")
-			.isFalse();
+		assertThat(frames.offerReply(new byte[] { 9 })).as("a full queue accepts only one extra reply").isFalse();
 		assertThat(frames.offer(new byte[1])).isFalse();
 		for (byte i = 0; i < 9; i++) {
 			assertThat(frames.poll()).containsExactly(i);
@@ -119,7 +117,8 @@ class OutgoingFramesTests {
 		this.frames.written(this.frames.poll());
 		this.frames.written(this.frames.poll());
 		assertThat(this.frames.poll()).isNull();
-		assertThat(this.frames.offer(new byte[10])).as("replaced frames do not count towards the queue's byte limit")
+		assertThat(this.frames.offer(new byte[10]))
+			.as("a state update no longer counts towards the byte limit once a newer update replaces it")
 			.isTrue();
 	}
 
@@ -159,8 +158,7 @@ class OutgoingFramesTests {
 		OutgoingFrames other = new OutgoingFrames(10, 100, memory.account(), this.control.account());
 		assertThat(one.offer(new byte[10])).isTrue();
 		assertThat(one.isFullFor(new byte[11])).isTrue();
-		assertThat(one.offer(new byte[11]))
-			.as("a link with queued data cannot use up the memory budget that all links share")
+		assertThat(one.offer(new byte[11])).as("a single link cannot use up the memory budget that all links share")
 			.isFalse();
 		assertThat(other.offer(new byte[20 + FRAME]))
 			.as("a second link can use the rest of the memory budget that all links share")
