@@ -169,7 +169,7 @@ class BeamMessageTests {
 		this.beam.eval("{here, 'java@127.0.0.1'} ! last");
 		assertThat(next()).isEqualTo(new Message(BEAM, Message.Kind.PLAIN, AtomTerm.of("last"), false));
 		assertThat(this.java.node().droppedMessages())
-			.as("the dropped count includes the two messages to 'here', but not those to the unregistered 'nobody'")
+			.as("only dropped messages that were addressed to a registered handler are counted")
 			.isEqualTo(2);
 		assertThat(this.java.events().isEmpty()).isTrue();
 	}

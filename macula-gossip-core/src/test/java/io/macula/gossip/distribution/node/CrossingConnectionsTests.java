@@ -81,8 +81,7 @@ class CrossingConnectionsTests {
 			cross(lesser, fromGreater);
 			fromGreater.back().open();
 			long answered = System.nanoTime();
-			Awaitility.await(
-					"200 ms have passed, so the node whose name sorts higher has had time to process the handshake response")
+			Awaitility.await("200 ms have passed, so the node has had time to process the handshake response")
 				.until(() -> System.nanoTime() - answered > WAITED_NANOS);
 			this.fromLesser.back().open();
 			assertThatBothAreUpOnce(lesser);

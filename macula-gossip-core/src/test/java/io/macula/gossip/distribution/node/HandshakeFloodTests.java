@@ -48,12 +48,10 @@ class HandshakeFloodTests {
 				flood.add(RawLink.connect(a.node().port()));
 			}
 			try (TestNode b = TestNode.start(this.epmdPort, "b@127.0.0.1")) {
-				Awaitility.await(
-						"node b links to node a although idle connections have reached a's limit on concurrent handshakes")
-					.until(() -> {
-						b.connect("a@127.0.0.1");
-						return b.next().startsWith("up a@127.0.0.1");
-					});
+				Awaitility.await("node b can link to node a during a flood of idle connections").until(() -> {
+					b.connect("a@127.0.0.1");
+					return b.next().startsWith("up a@127.0.0.1");
+				});
 				assertThat(flood).filteredOn(RawLink::isOpen)
 					.as("no more idle connections stay open than the handshake limit allows")
 					.hasSizeBetween(1, LIMITS.accepting());

@@ -57,7 +57,7 @@ class LibeiLinkTests {
 	}
 
 	@Test
-	void callToALibeiNodeShouldSendNoMonitorSignal() throws Exception {
+	void callToANodeWrittenInCShouldSendNoMonitorSignal() throws Exception {
 		CompletableFuture<Term> answer = this.java.node().call(C, "server", Term.of(7), LONG);
 		GenCall call = GenCall.read(nextMessage());
 		assertThat(call).isNotNull();

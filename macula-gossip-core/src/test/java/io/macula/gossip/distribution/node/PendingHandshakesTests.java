@@ -159,7 +159,7 @@ class PendingHandshakesTests {
 		assertThat(old).allMatch(FakeSocket::isClosed);
 		assertThat(recent).noneMatch(FakeSocket::isClosed);
 		assertThat(this.permits.tryAcquire(from("10.0.0.6")))
-			.as("a new address is admitted by evicting a connection of the busiest address")
+			.as("the address with the most connections loses one to make room for a new address")
 			.isTrue();
 		assertThat(this.permits.tryAcquire(from("10.0.0.7"))).isFalse();
 	}
