@@ -88,7 +88,7 @@ final class FloodScenario implements AutoCloseable {
 	/**
 	 * Maximum heap growth that may remain after the five nodes have forgotten the flood's
 	 * fake nodes. The limit allows 14 MB for full announcement caches, and about 6 MB for
-	 * other fixed-size tables.
+	 * other fixed-size tables. The rest is a margin.
 	 */
 	private static final long MAX_HEAP_RETAINED = 24 * MEGABYTE;
 
