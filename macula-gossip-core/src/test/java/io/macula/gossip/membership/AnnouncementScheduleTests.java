@@ -41,7 +41,7 @@ class AnnouncementScheduleTests {
 		this.schedule.replyToDialledNewcomer(1, millis(700));
 		assertThat(this.schedule.nextAt()).isBetween(millis(1075), millis(1085));
 		this.schedule.replyToNewcomer(1, millis(710));
-		assertThat(this.schedule.nextAt()).as("a new node that is not being dialled gets a reply within 10 ms")
+		assertThat(this.schedule.nextAt()).as("the reply to a new node's announcement is scheduled within 10 ms")
 			.isBetween(millis(710), millis(720));
 	}
 

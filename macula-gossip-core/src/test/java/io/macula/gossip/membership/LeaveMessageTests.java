@@ -123,7 +123,7 @@ class LeaveMessageTests {
 		receiveAnnouncement(c, 2);
 		receiveLeave(c, WALL_CLOCK, WALL_CLOCK, 2);
 		assertThat(receiveAnnouncement(A, 3))
-			.as("node A can rejoin immediately, because newer leave messages have evicted the record that it left")
+			.as("node A can rejoin immediately, because only the two latest leave messages are remembered")
 			.isEqualTo(AnnouncementOutcome.NEWCOMER);
 		assertThat(receiveAnnouncement(b, 3)).isEqualTo(AnnouncementOutcome.LEFT);
 	}
@@ -184,7 +184,7 @@ class LeaveMessageTests {
 			.as("a duplicate leave message is ignored, not reported as stale")
 			.isEqualTo(AnnouncementOutcome.KNOWN);
 		assertThat(receiveLeave(A, WALL_CLOCK, WALL_CLOCK + 1600, 1600))
-			.as("a leave message is rejected as stale unless it was sent after the node's previous one arrived")
+			.as("a leave message with an outdated timestamp is rejected as stale")
 			.isEqualTo(AnnouncementOutcome.STALE);
 		assertThat(this.effects).isEmpty();
 		receiveLeave(A, WALL_CLOCK + 1700, WALL_CLOCK + 1700, 1700);

@@ -72,13 +72,11 @@ class LocalHealthBoundaryTests {
 		assertThat(health.detectFrom()).isEqualTo(resumedAt);
 		long next = resumedAt + LATE + 1;
 		health.ticked(next, resumedAt);
-		assertThat(health.detectFrom())
-			.as("once the first postponement has ended, a timer that fires late postpones failure detection again")
+		assertThat(health.detectFrom()).as("once failure detection has resumed, a late timer postpones it again")
 			.isEqualTo(next + INTERVAL / 2);
 		health.ticked(next + 1, next);
 		health.ticked(next + LATE + 2, next + 1);
-		assertThat(health.detectFrom())
-			.as("failure detection is postponed when the timer fires on time once and then fires late")
+		assertThat(health.detectFrom()).as("failure detection is postponed each time the timer starts to run late")
 			.isEqualTo(next + LATE + 2 + INTERVAL / 2);
 	}
 

@@ -133,7 +133,7 @@ class MembershipPropertyTests {
 						.isTrue();
 					if (step.kind() != Kind.ANNOUNCEMENT && step.kind() != Kind.TICK) {
 						assertThat(newlyAnnounced && linked.contains(node))
-							.as("a failed dial is retried at once only if a formerly linked node has announced itself")
+							.as("an immediate redial requires both an earlier link and a new announcement")
 							.isTrue();
 					}
 				}

@@ -247,11 +247,11 @@ class MembershipTimingTests {
 		assertThat(source()).isEqualTo(other);
 		this.membership.linkUp(A, SOURCE.getAddress(), false, false, 3);
 		assertThat(source())
-			.as("the source address of a node's announcements is forgotten when it links from another IP address")
+			.as("a node's stored UDP address is cleared when the node links from a different IP address")
 			.isNull();
 		receiveAnnouncement(4);
 		assertThat(source())
-			.as("the source address of an announcement is stored if its IP address matches the node's link")
+			.as("a node's UDP address is stored if its announcement and its link come from the same IP address")
 			.isEqualTo(SOURCE);
 	}
 
