@@ -23,7 +23,7 @@ class SocketErrorsTests {
 	}
 
 	@Test
-	void shouldAddNoPermissionHintForOtherErrorsOrOperatingSystems() {
+	void shouldAddAPermissionHintOnlyForANoRouteErrorOnMacOs() {
 		assertThat(SocketErrors.describe(new NoRouteToHostException("No route to host"), "Linux"))
 			.isEqualTo("No route to host");
 		assertThat(SocketErrors.describe(new ConnectException("Connection refused"), "Mac OS X"))
