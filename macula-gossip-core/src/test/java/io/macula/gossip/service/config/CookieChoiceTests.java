@@ -90,7 +90,7 @@ class CookieChoiceTests {
 			.hasSize(2);
 		assertThat(choose("mine", List.of("other"), List.of("new", "old"), Map.of()).keys()).hasSize(4);
 		assertThat(CookieChoice.choose("mine", List.of(), null, List.of("to-come"), (name) -> null, this.home).keys())
-			.as("there are two signing keys: the cookie alone, and the cookie combined with the accepted-secrets entry")
+			.as("adding a secret to macula.gossip.accepted-secrets adds a second signing key")
 			.hasSize(2);
 		assertThat(choose("mine", List.of("macula"), List.of(), Map.of()).keys())
 			.as("the default cookie 'macula' yields no signing key")
