@@ -70,7 +70,7 @@ class ExplanationTests {
 			.asString()
 			.contains("127.0.0.2", "412", "2026-11-23T10:00:00Z", "they are forged");
 		assertThat(explain(NodeName.of("b@host.example")))
-			.as("if the node's address is unknown, the explanation lists both hosts whose datagrams were refused")
+			.as("for a node with an unknown IP address, the explanation lists every sender of refused datagrams")
 			.hasSize(2);
 	}
 

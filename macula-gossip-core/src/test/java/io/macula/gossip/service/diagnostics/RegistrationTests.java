@@ -41,14 +41,14 @@ class RegistrationTests {
 	void nameRefusedByEpmdShouldCountAsTakenWhileAnotherNodeAnnouncesIt() {
 		this.registration.duplicateNameReceived(0);
 		assertThat(this.registration.isNameTaken(0))
-			.as("the local node's name does not count as taken merely because another node announces it")
+			.as("a duplicate announcement alone does not mark the node name as taken")
 			.isFalse();
 		this.registration.unregistered("the name is taken", true, millis(1000));
 		assertThat(this.registration.isNameTaken(millis(2799)))
-			.as("the node name counts as taken shortly after EPMD refuses it")
+			.as("the node name is marked as taken after EPMD refuses to register it")
 			.isTrue();
 		assertThat(this.registration.isNameTaken(millis(2800)))
-			.as("a name that EPMD refused stops counting as taken if no other node announces it within 1.8 s")
+			.as("the node name is considered free again 1.8 s after EPMD refused to register it")
 			.isFalse();
 		this.registration.duplicateNameReceived(millis(3000));
 		this.registration.unregistered("EPMD does not answer", false, millis(3500));
