@@ -50,7 +50,7 @@ class PeerExchangeSimulationTests {
 				boolean shared = pair.get(0).neighbours().stream().anyMatch(pair.get(1)::isLinkedWith);
 				cluster.run(SETTLE_INTERVALS);
 				assertThat(!shared || pair.get(0).isLinkedWith(pair.get(1)))
-					.as("nodes %s link again after the outage if both are linked to the same third node", pair)
+					.as("nodes %s reconnect after the outage if they have a common neighbour", pair)
 					.isTrue();
 			}
 		});

@@ -86,7 +86,7 @@ class PendingChallengesTests extends ChallengesFixture {
 		assertThat(this.outcome.poll(20, TimeUnit.SECONDS)).isEqualTo("silent");
 		Set<Integer> allKeys = IntStream.range(0, keys).boxed().collect(Collectors.toSet());
 		for (Arrival route : EnumSet.of(Arrival.DIRECT, Arrival.UNICAST, Arrival.GROUP)) {
-			Awaitility.await("for each signing key, a challenge is received with arrival type " + route)
+			Awaitility.await("one challenge for each signing key arrives over the route " + route)
 				.until(() -> this.receivedChallenges.stream()
 					.filter((challenge) -> challenge.arrival() == route)
 					.map((challenge) -> ((Decoded.Challenge) challenge.decoded()).key())
