@@ -107,7 +107,7 @@ class UnicastReplyTests extends AbstractPeersTests {
 		assertThat(this.peers.targets(0)).containsExactly(at("10.0.0.9", 7), at("10.0.0.9", 50000));
 		this.peers.unicastReceived(node(50000), at("10.0.0.9", 50000), 9 * SECOND);
 		assertThat(this.peers.targets(0))
-			.as("when a single node remains at 10.0.0.9, datagrams go only to the configured port")
+			.as("once host 10.0.0.9 runs only one node, announcements go only to the host's configured port")
 			.containsExactly(at("10.0.0.9", 7));
 	}
 
