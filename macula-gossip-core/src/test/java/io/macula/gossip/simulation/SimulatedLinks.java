@@ -196,7 +196,7 @@ final class SimulatedLinks {
 	/**
 	 * Answer the handshake's authentication challenge, so that the accepting node can
 	 * establish the link. If two nodes dial each other at once, the node with the higher
-	 * index waits for its incoming handshake to end before it answers.
+	 * index pauses its outgoing handshake until its incoming handshake has ended.
 	 */
 	private void sendResponse(SimulatedNode here, SimulatedDial dial, int until) {
 		SimulatedDial other = dial.from.accepting.get(here.index);
