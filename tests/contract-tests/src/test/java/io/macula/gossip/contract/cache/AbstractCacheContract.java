@@ -188,7 +188,7 @@ abstract class AbstractCacheContract {
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void evictionShouldDropTheRemoteEntryWithoutSideEffects(Subject subject, CapturedOutput output) {
+	void evictionShouldDropTheRemoteEntryWithoutLoadsOrWrites(Subject subject, CapturedOutput output) {
 		int start = output.length();
 		KEYS.forEach((key) -> assertDrops(subject, key, subject.hasWriter(),
 				() -> this.sender.changes().evict(this.sender.cache(subject), key)));
@@ -197,20 +197,20 @@ abstract class AbstractCacheContract {
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void cachePutShouldDropTheRemoteEntryWithoutSideEffects(Subject subject) {
+	void cachePutAnnotationShouldDropTheRemoteEntryWithoutLoadsOrWrites(Subject subject) {
 		KEYS.forEach((key) -> assertDrops(subject, key, subject.hasWriter(),
 				() -> TestTransactions.commit(() -> this.sender.changes().put(this.sender.cache(subject), key))));
 	}
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void clearShouldDropAllRemoteEntriesWithoutSideEffects(Subject subject) {
+	void clearShouldDropAllRemoteEntriesWithoutLoadsOrWrites(Subject subject) {
 		assertDropsAll(subject, () -> this.sender.changes().clear(this.sender.cache(subject)));
 	}
 
 	@ParameterizedTest
 	@MethodSource("subjects")
-	void whenAnotherInstanceCrashesShouldClearTheLocalCacheWithoutSideEffects(Subject subject) {
+	void whenAnotherInstanceCrashesShouldClearTheLocalCacheWithoutLoadsOrWrites(Subject subject) {
 		GossipClusterService service = Cluster.service(this.sender.context);
 		try {
 			// Simulate a crash by stopping only the cluster service. Closing the
@@ -370,8 +370,7 @@ abstract class AbstractCacheContract {
 		this.receiver.effects.get(subject).take();
 		deliver(change);
 		assertThat(this.receiver.effects.get(subject).take())
-			.as("cache %s: loads, writes, expiry renewals and hits on the receiver while it evicts key %s", subject,
-					key)
+			.as("cache %s: side effects, such as loads or writes, of receiving an eviction for key %s", subject, key)
 			.isEmpty();
 		assertThat(cache.get(key, String.class)).as("cache %s: the receiver drops the entry for key %s", subject, key)
 			.isNull();

@@ -14,7 +14,7 @@ import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ApplicationContext;
 
 /**
- * An application with one cache manager for each {@link Subject}.
+ * An application with one cache manager for each {@link Subject cache under test}.
  */
 final class Instance {
 
