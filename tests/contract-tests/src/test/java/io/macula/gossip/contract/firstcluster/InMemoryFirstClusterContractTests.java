@@ -184,7 +184,7 @@ class InMemoryFirstClusterContractTests {
 			PORT,          45900 # a comment,   45900,               0
 			SECRET,        hush,                another,             1
 			""")
-	void whenFileAndEnvironmentDisagreeShouldLogThatTheFileEntryIsIgnored(String variable, String inFile,
+	void whenADotEnvEntryDiffersFromTheExportedVariableShouldLogThatItIsIgnored(String variable, String inFile,
 			String exported, int lines, CapturedOutput output) {
 		withVariable(variable, exported, Map.of("MACULA_GOSSIP_" + variable, inFile)).run((context) -> {
 			assertThat(context).hasNotFailed();
