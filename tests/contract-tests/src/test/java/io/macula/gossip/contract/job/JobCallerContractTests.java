@@ -53,8 +53,9 @@ import org.springframework.web.service.annotation.PostExchange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the different callers of a {@link LeaderOnly} method. If every instance skips a
- * call, the starter must log that the call was skipped.
+ * Tests {@link LeaderOnly} methods that are called for events, for requests or by other
+ * jobs. A follower skips such a call. If the method then runs on no instance, the starter
+ * must log that.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class JobCallerContractTests {
