@@ -41,7 +41,7 @@ class LeaderProcessIntegrationTests {
 	}
 
 	@Test
-	void whenTheLeaderRestartsShouldDropTheDeferredNodeDownEventWithAWarning() throws Exception {
+	void whenACrashedLeaderRestartsBeforeFailoverShouldSkipNodeDownListenersAndWarn() throws Exception {
 		String[] settings = { LEADER, "macula.gossip.leader.minimum-nodes=2",
 				"macula.gossip.node-name=orders-0@127.0.0.1" };
 		try (Cluster cluster = new Cluster()) {
