@@ -105,7 +105,7 @@ class ContainerNetworksIntegrationTests {
 			List<String> seen = this.onBoth.seenOf(linkedOverLeft);
 			assertThat(seen).hasSize(2).last().isEqualTo(linkedOverLeft + " is up");
 			assertThat(seen.get(0))
-				.as("a link on the disconnected network times out, or closes when the node changes its name")
+				.as("the node on the disconnected network is reported down, as either stopped or unresponsive")
 				.isIn(linkedOverLeft + " is down: STOPPED", linkedOverLeft + " is down: UNRESPONSIVE");
 		}
 	}
