@@ -2,10 +2,14 @@ package io.macula.gossip.actuate;
 
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipStatus;
+import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
@@ -29,7 +33,18 @@ class GossipHealthIndicatorTests {
 		assertThat(health.getStatus()).isEqualTo(Status.UP);
 		assertThat(health.getDetails()).containsEntry("cluster", "default")
 			.containsEntry("connected", 0)
+			.containsEntry("members", List.of())
 			.doesNotContainKey("problems");
+	}
+
+	@Test
+	void detailsShouldListTheFirstHundredMembersOfTheSnapshotThatWasCounted() {
+		List<String> names = IntStream.range(100, 250).mapToObj("node%d@h"::formatted).toList();
+		GossipClusterService service = service(true);
+		given(service.getConnected()).willReturn(names.stream().map(NodeName::of).collect(Collectors.toSet()))
+			.willReturn(Set.of());
+		assertThat(health(service, 0).getDetails()).containsEntry("connected", 150)
+			.containsEntry("members", names.subList(0, 100));
 	}
 
 	@Test

@@ -9,6 +9,7 @@ import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipStatus;
+import io.macula.gossip.NodeName;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.support.Standalone;
@@ -19,6 +20,8 @@ import io.macula.gossip.support.Standalone;
  * once stopped, and {@code UNKNOWN} before the first start.
  */
 public final class ClusterHealth {
+
+	private static final int MAX_MEMBERS = 100;
 
 	private final GossipClusterService service;
 
@@ -51,7 +54,8 @@ public final class ClusterHealth {
 		if (!status.running()) {
 			return notRunning(status.lifecycle() == GossipStatus.Lifecycle.STOPPED);
 		}
-		int connected = this.service.getConnected().size();
+		List<NodeName> members = List.copyOf(this.service.getConnected());
+		int connected = members.size();
 		List<String> problems = new ArrayList<>(status.problems());
 		boolean standalone = Standalone.isActive(this.service);
 		if (!standalone && connected < this.minimumNodes) {
@@ -61,6 +65,7 @@ public final class ClusterHealth {
 		Map<String, Object> details = new LinkedHashMap<>();
 		details.put("cluster", this.service.getCluster());
 		details.put("connected", connected);
+		details.put("members", members.stream().map(NodeName::value).sorted().limit(MAX_MEMBERS).toList());
 		if (standalone) {
 			details.put("standalone", true);
 		}
