@@ -6,6 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.leader.election.GossipLeadership;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
@@ -80,7 +81,13 @@ class ReadinessListener implements SmartApplicationListener {
 		}
 		else if (event instanceof ContextClosedEvent closed
 				&& (event.getSource() == this.context || this.servers.isPublished(closed.getApplicationContext()))) {
-			this.closing |= event.getSource() == this.context;
+			if (event.getSource() == this.context) {
+				this.closing = true;
+				// The successor is elected while the drain blocks this event
+				this.context.getBeansOfType(GossipLeadership.class, false, false)
+					.values()
+					.forEach(GossipLeadership::closing);
+			}
 			if (this.servers.update(event.getSource(), false)) {
 				// Only the port is withdrawn, and a caller may just have chosen it
 				pause(Math.min(this.delay.toNanos(), this.timeout.toNanos()));

@@ -103,7 +103,7 @@ final class Candidate {
 	/**
 	 * Decide on the current state of the cluster.
 	 * @param view that state, or {@code null} if this node takes no part
-	 * @param active whether the application has not begun to stop
+	 * @param active whether the {@code Leadership} bean is running
 	 */
 	void step(@Nullable View view, boolean active, long now) {
 		Election election = (view != null) ? elect(view, active, now) : null;
@@ -131,7 +131,7 @@ final class Candidate {
 
 	/**
 	 * Take the leader in place of a step, because this instance is no candidate.
-	 * @param active whether the application has not begun to stop
+	 * @param active whether the {@code Leadership} bean is running
 	 */
 	void observe(@Nullable NodeName leader, boolean active, long now) {
 		this.log.leaderIs(leader);
@@ -187,7 +187,7 @@ final class Candidate {
 		this.pauseCheck.step(election, links, view.cluster()::isGone, now);
 		Map<NodeName, ?> peers = this.lostLeaders.addTo(links, election, view.cluster(), now);
 		election.history().linksChange(peers, view.cluster()::hasLeft);
-		election.setStopping(!active);
+		election.setStopping(!active || view.closing());
 		election.step(peers, active && view.ready(), !election.claim().hasTicket() && view.cluster().isConnecting(),
 				view.cluster().isJoining(), now);
 		return election;
@@ -314,9 +314,10 @@ final class Candidate {
 	 * @param instances this instance and the connected ones, each with the time at which
 	 * it came up; the same object for as long as they do not change
 	 * @param ready whether this node accepts traffic
+	 * @param closing whether its context has begun to close
 	 * @param cluster has the rest
 	 */
-	record View(NodeName self, Map<NodeName, ?> instances, boolean ready, ClusterState cluster) {
+	record View(NodeName self, Map<NodeName, ?> instances, boolean ready, boolean closing, ClusterState cluster) {
 	}
 
 	/**

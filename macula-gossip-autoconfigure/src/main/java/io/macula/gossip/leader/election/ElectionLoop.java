@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles the election's ticks and messages, and knows when they need a decision. It has
  * no I/O or thread, and is given its clock, so the simulation runs it too. Not
- * thread-safe, except for {@link #isLeader()} and {@link #leader()}.
+ * thread-safe, except for {@link #isLeader()}, {@link #leader()} and {@link #closing()}.
  */
 final class ElectionLoop {
 
@@ -41,6 +41,8 @@ final class ElectionLoop {
 	private boolean started;
 
 	private boolean running;
+
+	private volatile boolean closing;
 
 	private volatile @Nullable Boolean override;
 
@@ -154,6 +156,14 @@ final class ElectionLoop {
 	}
 
 	/**
+	 * Note for the next decision that the context has begun to close. The successor is
+	 * usually elected during the drain, before {@link #stop()}.
+	 */
+	void closing() {
+		this.closing = true;
+	}
+
+	/**
 	 * Step down. The election continues until the node leaves, so that the successor
 	 * knows which jobs are still running.
 	 */
@@ -214,8 +224,9 @@ final class ElectionLoop {
 			this.candidate.observe(this.outcome.leader(), this.running, now);
 			return;
 		}
-		this.candidate.step((self != null) ? new Candidate.View(self, this.links, inputs.ready(), this.cluster) : null,
-				this.running, now);
+		this.candidate.step((self != null)
+				? new Candidate.View(self, this.links, inputs.ready(), this.closing, this.cluster) : null, this.running,
+				now);
 		Election election = this.candidate.election();
 		this.outcome = new Outcome((election != null) ? election.leader(now) : null,
 				election != null && election.isLeader(now), now);

@@ -206,6 +206,11 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 	}
 
 	@Override
+	public void closing() {
+		this.loop.closing();
+	}
+
+	@Override
 	public void stop(Duration timeout) {
 		update(this.loop::stop);
 		act();

@@ -101,6 +101,14 @@ public final class GossipLeadership
 		this.runner.start();
 	}
 
+	/**
+	 * Note that this bean's context has begun to close, so that a successor does not
+	 * depend on this instance's vote.
+	 */
+	public void closing() {
+		this.runner.closing();
+	}
+
 	@Override
 	public void stop() {
 		this.runner.stop(this.leavesLate ? LeaderShutdown.GRACE : Handover.TIMEOUT.plusSeconds(3));

@@ -51,6 +51,12 @@ interface LeadershipRunner {
 	void start();
 
 	/**
+	 * Note that the context has begun to close. Does not block.
+	 */
+	default void closing() {
+	}
+
+	/**
 	 * Step down, and wait for the handover.
 	 * @param timeout the longest wait
 	 */

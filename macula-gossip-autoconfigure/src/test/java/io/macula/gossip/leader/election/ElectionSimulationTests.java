@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -367,14 +369,20 @@ class ElectionSimulationTests {
 		});
 	}
 
-	@Test
-	void leadershipShouldChangeExactlyOnceWhenTheLeaderStops() {
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void leadershipShouldChangeExactlyOnceWhenTheLeaderStops(boolean drainsFirst) {
 		forSeeds((random) -> {
 			int size = SimulatedElection.size(random);
 			SimulatedElection cluster = joined(random, size, size / 2 + 1);
 			SimulatedElection.Node leader = cluster.leaders().get(0);
 			cluster.nodes().forEach((node) -> node.timesGranted = 0);
-			leader.stop();
+			if (drainsFirst) {
+				leader.close();
+			}
+			else {
+				leader.stop();
+			}
 			cluster.run(Duration.ofSeconds(6), () -> {
 				if (leader.mayLeave() && random.nextBoolean()) {
 					cluster.left.add(leader.name());
@@ -395,7 +403,7 @@ class ElectionSimulationTests {
 			List<SimulatedElection.Node> stopping = new ArrayList<>(cluster.nodes().subList(0, size - minimum + 1));
 			Collections.shuffle(stopping, random);
 			for (SimulatedElection.Node node : stopping) {
-				node.stop();
+				node.close();
 				cluster.run(Duration.ofMillis(random.nextInt(500)), NOTHING);
 			}
 			cluster.run(SETTLE, NOTHING);

@@ -36,6 +36,8 @@ final class SimulatedElection {
 
 	private static final int REDIAL_STEPS = 10;
 
+	private static final int DRAIN_STEPS = 20;
+
 	private final List<Node> nodes = new ArrayList<>();
 
 	private final Map<Long, List<Runnable>> inFlight = new HashMap<>();
@@ -544,6 +546,28 @@ final class SimulatedElection {
 			act(this);
 		}
 
+		/**
+		 * Simulate both stages of closing a context. The node refuses traffic now, and
+		 * its {@code Leadership} bean stops up to 1 s later. As in a web application, the
+		 * election may learn of the close one step after the change of readiness.
+		 */
+		void close() {
+			this.ready = false;
+			if (SimulatedElection.this.random.nextBoolean()) {
+				this.loop.closing();
+			}
+			else {
+				this.loop.decide();
+				act(this);
+				after(1, this.loop::closing);
+			}
+			after(DRAIN_STEPS, this::stop);
+		}
+
+		/**
+		 * Stop the {@code Leadership} bean, which is the second stage of
+		 * {@link #close()}.
+		 */
 		void stop() {
 			this.active = false;
 			this.loop.stop();

@@ -140,15 +140,12 @@ class LostLinkIntegrationTests {
 	}
 
 	/**
-	 * A leader shuts down in two steps. It first refuses traffic, which starts the
-	 * election of a successor. It then stops its {@code Leadership} bean. If the bean
-	 * stops during the election, the successor might become the leader twice (see
-	 * {@code leader-reference.md}). This test avoids that known race by stopping the bean
-	 * either before or after the election.
+	 * SIGTERM makes a leader refuse traffic, and then stops its {@code Leadership} bean.
+	 * An application can also take either step itself, before the signal.
 	 */
 	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void successorShouldBecomeLeaderOnlyOnceWhenMinimumNodesIsTwo(boolean stopBeforeElection) throws Exception {
+	@ValueSource(strings = { "sigterm", "stop-leadership", "refuse-traffic" })
+	void successorShouldBecomeLeaderOnlyOnceWhenMinimumNodesIsTwo(String firstStep) throws Exception {
 		String[] settings = { LEADER, DEBUG, "macula.gossip.leader.minimum-nodes=2" };
 		List<Instance> hosts = new ArrayList<>();
 		for (int host = 1; host <= 3; host++) {
@@ -158,11 +155,11 @@ class LostLinkIntegrationTests {
 			hosts.forEach((instance) -> instance.awaitAnswer("members", 3));
 			int host = awaitLeader(hosts);
 			Instance leader = hosts.remove(host);
-			if (stopBeforeElection) {
-				leader.ask("stop-leadership");
+			if (firstStep.equals("stop-leadership")) {
+				leader.ask(firstStep);
 			}
-			else {
-				leader.ask("refuse-traffic");
+			else if (firstStep.equals("refuse-traffic")) {
+				leader.ask(firstStep);
 				awaitLeader(hosts);
 			}
 			leader.terminate();
