@@ -38,7 +38,9 @@ final class WebServerMetadata implements ApplicationListener<ContextRefreshedEve
 		if (properties.getHost() != null && !ServiceAddresses.isHost(properties.getHost())) {
 			throw new GossipConfigurationException("discovery.host",
 					"'%s' is not a host name or IP address.".formatted(this.host),
-					"Use only the host, without scheme, port or path.");
+					properties.getHost().contains("_")
+							? "Use the host's IP address, or a name without an underscore, such as a Docker network alias."
+							: "Use only the host, without scheme, port or path.");
 		}
 		if (this.port != null && (this.port < 1 || this.port > 65535)) {
 			throw new GossipConfigurationException("discovery.port", this.port + " is not a valid TCP port.",

@@ -39,6 +39,9 @@ public record AdvertisedAddress(@Nullable String host, @Nullable Integer port) {
 		if (host == null) {
 			return new AdvertisedAddress(null, port);
 		}
+		SettingChecks.require(!host.contains("_"), "advertised-host",
+				"'%s' has an underscore, which is not valid in a host name.".formatted(host),
+				"Use the host's IP address, or a name without an underscore, such as a Docker network alias.");
 		String bare = host.replaceAll("^\\[(.*)]$", "$1");
 		InetAddress literal = IpLiteral.parse(bare);
 		SettingChecks.require(

@@ -96,6 +96,17 @@ class InMemoryFirstClusterContractTests {
 		});
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "advertised-host", "discovery.host" })
+	void hostWithAnUnderscoreShouldBeRefusedWithAnAlternative(String setting) {
+		this.contextRunner.withPropertyValues("macula.gossip." + setting + "=shop_web")
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContainingAll(setting, "shop_web", "underscore", "IP address", "alias"));
+		this.contextRunner.withPropertyValues("macula.gossip." + setting + "=shop-web")
+			.run((context) -> assertThat(context).hasNotFailed());
+	}
+
 	@Test
 	void nodesWithoutASecretShouldEachLogAProtocolMismatchOnce(CapturedOutput output) {
 		this.contextRunner.run((context) -> {
