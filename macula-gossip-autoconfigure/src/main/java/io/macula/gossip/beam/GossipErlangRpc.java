@@ -180,7 +180,7 @@ public final class GossipErlangRpc implements ErlangRpc {
 			.call(call.node(), "rex", request, Term.class, timeout)
 			.handle((response, failure) -> {
 				if (failure != null) {
-					throw call.failure(reasonOf(failure), String.valueOf(failure.getMessage()), null, failure);
+					throw call.failure(reasonOf(failure), LogText.messageOf(failure), null, failure);
 				}
 				return result(call, response);
 			});
@@ -233,9 +233,8 @@ public final class GossipErlangRpc implements ErlangRpc {
 			return (T) this.reader.read(result, type);
 		}
 		catch (RuntimeException | StackOverflowError ex) {
-			throw call.failure(Reason.UNREADABLE_RESULT,
-					"its result is not a %s (%s)".formatted(type.getTypeName(), LogText.sanitize(ex.getMessage())),
-					result, ex);
+			throw call.failure(Reason.UNREADABLE_RESULT, "its result is not a %s (%s)".formatted(type.getTypeName(),
+					LogText.sanitize(LogText.messageOf(ex))), result, ex);
 		}
 	}
 

@@ -142,7 +142,7 @@ final class Subscription {
 		catch (RuntimeException | StackOverflowError ex) {
 			this.statistics.discarded(Statistics.Result.UNREADABLE, this.pattern + " " + envelope.event(),
 					"Ignoring Phoenix broadcasts on '%s' that cannot be converted to %s: %s"
-						.formatted(LogText.sanitize(topic), this.parameter, LogText.sanitize(ex.getMessage())));
+						.formatted(LogText.sanitize(topic), this.parameter, LogText.sanitize(LogText.messageOf(ex))));
 			return;
 		}
 		try {

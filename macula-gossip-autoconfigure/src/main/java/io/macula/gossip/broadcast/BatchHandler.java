@@ -88,7 +88,7 @@ final class BatchHandler implements InlineMessageHandler {
 		catch (RuntimeException ex) {
 			this.statistics.discarded(Statistics.Result.UNREADABLE, sender.value(),
 					"Ignoring a message from %s to '%s': %s".formatted(sender, this.channel.process(),
-							LogText.sanitize(ex.getMessage())));
+							LogText.sanitize(LogText.messageOf(ex))));
 			return null;
 		}
 	}

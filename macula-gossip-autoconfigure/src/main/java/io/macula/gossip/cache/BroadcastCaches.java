@@ -323,7 +323,7 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 
 	private void warnOfClearing(String cache, IllegalArgumentException cause) {
 		limitation("Evictions clear the whole cache '%s' on other instances, because %s. %s".formatted(cache,
-				cause.getMessage(), KeyPattern.ADVICE));
+				LogText.messageOf(cause), KeyPattern.ADVICE));
 	}
 
 	@Override

@@ -154,7 +154,7 @@ final class EvictionQueues {
 		catch (RuntimeException ex) {
 			this.statistics.warn("unreadable key", cache.getName(),
 					"Evictions from other instances clear the whole cache '%s', because %s. Use strings, numbers, UUIDs or dates as keys."
-						.formatted(cache.getName(), LogText.sanitize(ex.getMessage())));
+						.formatted(cache.getName(), LogText.sanitize(LogText.messageOf(ex))));
 			return false;
 		}
 	}

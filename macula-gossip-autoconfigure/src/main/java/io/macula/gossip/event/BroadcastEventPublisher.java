@@ -15,6 +15,7 @@ import io.macula.gossip.broadcast.Item;
 import io.macula.gossip.broadcast.Receipt;
 import io.macula.gossip.broadcast.Transactions;
 import io.macula.gossip.support.CheckingConverter;
+import io.macula.gossip.support.LogText;
 import io.macula.gossip.support.MissingHints;
 import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
@@ -123,7 +124,7 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 		}
 		catch (RuntimeException | StackOverflowError ex) {
 			throw new IllegalArgumentException(
-					"The event '%s' cannot be serialized to JSON: %s".formatted(name, ex.getMessage()), ex);
+					"The event '%s' cannot be serialized to JSON: %s".formatted(name, LogText.messageOf(ex)), ex);
 		}
 		Type type = event.getClass();
 		if (event instanceof ResolvableTypeProvider) {

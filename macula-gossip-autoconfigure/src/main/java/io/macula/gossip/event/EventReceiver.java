@@ -82,7 +82,7 @@ final class EventReceiver implements Receiver {
 		catch (RuntimeException | StackOverflowError ex) {
 			this.statistics.discarded(Statistics.Result.UNREADABLE, item.name(),
 					"Ignoring events named '%s' that cannot be converted to %s, first from %s: %s"
-						.formatted(item.name(), type.getTypeName(), sender, LogText.sanitize(ex.getMessage())));
+						.formatted(item.name(), type.getTypeName(), sender, LogText.sanitize(LogText.messageOf(ex))));
 			return null;
 		}
 	}

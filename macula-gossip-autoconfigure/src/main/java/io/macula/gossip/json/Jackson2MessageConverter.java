@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.message.TreeConverter;
 import io.macula.gossip.support.CheckingConverter;
+import io.macula.gossip.support.LogText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.function.SingletonSupplier;
@@ -148,7 +149,7 @@ public class Jackson2MessageConverter implements GossipMessageConverter, TreeCon
 			return function.apply(source);
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException(ex.getMessage(), ex);
+			throw new UncheckedIOException(LogText.messageOf(ex), ex);
 		}
 	}
 

@@ -8,6 +8,7 @@ import javax.net.ssl.SSLException;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.epmd.EpmdException;
 import io.macula.gossip.distribution.handshake.HandshakeException;
+import io.macula.gossip.support.LogText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ public record ConnectFailure(Kind kind, String description, @Nullable NodeName r
 		}
 		if (!(failure instanceof HandshakeException handshake)) {
 			return new ConnectFailure((failure.getCause() instanceof SSLException) ? Kind.TLS_FAILED : Kind.OTHER,
-					String.valueOf(failure.getMessage()), null);
+					LogText.messageOf(failure), null);
 		}
 		Kind kind = switch (handshake.getReason()) {
 			case WRONG_COOKIE -> Kind.WRONG_COOKIE;

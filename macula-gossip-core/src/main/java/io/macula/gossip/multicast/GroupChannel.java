@@ -6,12 +6,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.support.LogText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,7 +123,7 @@ public final class GroupChannel implements AnnouncementChannel {
 		}
 		catch (IOException ex) {
 			wanted = new InterfaceBindings(open,
-					List.of("The interfaces of this machine cannot be listed: %s.".formatted(ex.getMessage())));
+					List.of("The interfaces of this machine cannot be listed: %s.".formatted(LogText.messageOf(ex))));
 		}
 		InterfaceBindings found = this.interfaces.prepare(wanted, System.nanoTime());
 		if (!found.interfaces().equals(open) || !this.addresses.equals(before)) {
@@ -163,9 +165,12 @@ public final class GroupChannel implements AnnouncementChannel {
 				this.unicast.send(destination, datagram);
 			}
 		}
+		catch (UnsupportedAddressTypeException ex) {
+			throw new IOException(
+					"this JVM has no IPv6 (remove java.net.preferIPv4Stack if it is set, or use an IPv4 address)", ex);
+		}
 		catch (RuntimeException ex) {
-			// This machine does not support the address family
-			throw new IOException(String.valueOf(ex.getMessage()), ex);
+			throw new IOException(LogText.messageOf(ex), ex);
 		}
 	}
 

@@ -11,6 +11,7 @@ import java.util.Map;
 
 import io.macula.gossip.net.Backoff;
 import io.macula.gossip.net.QuietClose;
+import io.macula.gossip.support.LogText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,7 +136,7 @@ final class InterfaceChannels implements Closeable {
 			catch (IOException | RuntimeException ex) {
 				Backoff backoff = (failure != null) ? failure.backoff()
 						: new Backoff(INITIAL_BACKOFF, MAX_BACKOFF, null);
-				failure = new Failure(String.valueOf(ex.getMessage()), backoff, now + backoff.nextNanos());
+				failure = new Failure(LogText.messageOf(ex), backoff, now + backoff.nextNanos());
 				this.failures.put(binding.socketKey(), failure);
 			}
 		}

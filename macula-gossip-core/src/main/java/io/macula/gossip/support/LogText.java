@@ -13,6 +13,15 @@ public final class LogText {
 	}
 
 	/**
+	 * Return an exception's message, or its type if it has none. The text is not
+	 * sanitized.
+	 */
+	public static String messageOf(Throwable failure) {
+		String message = failure.getMessage();
+		return (message != null && !message.isBlank()) ? message : failure.getClass().getSimpleName();
+	}
+
+	/**
 	 * Cut a text to 300 characters, and replace its control characters.
 	 */
 	public static String sanitize(@Nullable String text) {

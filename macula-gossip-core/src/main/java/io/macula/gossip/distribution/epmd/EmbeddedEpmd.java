@@ -20,6 +20,7 @@ import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.epmd.EpmdException.Reason;
 import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.net.QuietClose;
+import io.macula.gossip.support.LogText;
 
 /**
  * An in-process EPMD for hosts that do not run one (ERTS User's Guide, "Distribution
@@ -94,7 +95,7 @@ public final class EmbeddedEpmd implements AutoCloseable {
 		catch (IOException ex) {
 			throw new EpmdException(Reason.PORT_UNAVAILABLE,
 					"Cannot start the embedded EPMD on port %d of %s: %s; stop the program that uses the port, or configure another port or address"
-						.formatted(port, (addresses.isEmpty()) ? "all addresses" : addresses, ex.getMessage()),
+						.formatted(port, (addresses.isEmpty()) ? "all addresses" : addresses, LogText.messageOf(ex)),
 					ex);
 		}
 		finally {

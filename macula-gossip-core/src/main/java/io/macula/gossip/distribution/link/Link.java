@@ -29,6 +29,7 @@ import io.macula.gossip.distribution.frame.ProgressTrackingOutput;
 import io.macula.gossip.distribution.handshake.Cookie;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
 import io.macula.gossip.etf.MalformedTermException;
+import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -359,14 +360,14 @@ public final class Link {
 			abort("nothing was received for %d ms".formatted(this.tickTime.toMillis()));
 		}
 		catch (MalformedTermException | ProtocolException ex) {
-			close("received an unreadable message: " + ex.getMessage());
+			close("received an unreadable message: " + LogText.messageOf(ex));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 			close("the link's thread was interrupted");
 		}
 		catch (IOException ex) {
-			close("the connection failed: " + ex.getMessage());
+			close("the connection failed: " + LogText.messageOf(ex));
 		}
 		catch (RuntimeException | Error ex) {
 			failed("failed to process a received message", ex);
@@ -459,7 +460,7 @@ public final class Link {
 		}
 		catch (IOException ex) {
 			awaitReader(readerTimeout);
-			close("the connection failed: " + ex.getMessage());
+			close("the connection failed: " + LogText.messageOf(ex));
 		}
 		catch (RuntimeException | Error ex) {
 			failed("failed to write a message", ex);

@@ -27,6 +27,7 @@ import io.macula.gossip.distribution.link.ListenerThread;
 import io.macula.gossip.distribution.process.Prober;
 import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.net.QuietClose;
+import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +102,7 @@ final class Admission {
 		}
 		catch (IOException ex) {
 			if (logger.isDebugEnabled()) {
-				logger.debug("No link with %s: %s".formatted(socket.getInetAddress(), ex.getMessage()));
+				logger.debug("No link with %s: %s".formatted(socket.getInetAddress(), LogText.messageOf(ex)));
 			}
 			QuietClose.close(socket);
 		}
@@ -159,7 +160,7 @@ final class Admission {
 			link.start(this.settings.threads(), this.writers);
 		}
 		catch (IOException | InterruptedException | RuntimeException | Error ex) {
-			String message = (ex instanceof IOException) ? String.valueOf(ex.getMessage()) : ex.toString();
+			String message = (ex instanceof IOException) ? LogText.messageOf(ex) : ex.toString();
 			connection.close();
 			if (link != null) {
 				link.close(message);

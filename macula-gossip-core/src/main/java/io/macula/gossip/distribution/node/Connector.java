@@ -40,6 +40,7 @@ import io.macula.gossip.net.LikelyCauses;
 import io.macula.gossip.net.NamedHost;
 import io.macula.gossip.net.SocketErrors;
 import io.macula.gossip.net.Sockets;
+import io.macula.gossip.support.LogText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,9 +126,10 @@ final class Connector {
 			}
 			catch (SSLException ex) {
 				if (encrypted) {
-					throw new IOException(messagePrefix + "TLS handshake failed: " + ex.getMessage(), ex);
+					throw new IOException(messagePrefix + "TLS handshake failed: " + LogText.messageOf(ex), ex);
 				}
-				throw new IOException(messagePrefix + "TLS handshake failed; " + BUNDLE + ": " + ex.getMessage(), ex);
+				throw new IOException(messagePrefix + "TLS handshake failed; " + BUNDLE + ": " + LogText.messageOf(ex),
+						ex);
 			}
 		}
 		if (refusal != null) {
@@ -195,7 +197,8 @@ final class Connector {
 		String keys = (destination != null && destination.encrypts()) ? ""
 				: "The nodes have no algorithm or no key in common. Set the same macula.gossip.distribution.cookie. ";
 		return new HandshakeException(Reason.TLS_REFUSED,
-				"TLS handshake failed: %s. %s%s".formatted(alert.getMessage(), keys, LinkEncryption.TLS_ADVICE), alert);
+				"TLS handshake failed: %s. %s%s".formatted(LogText.messageOf(alert), keys, LinkEncryption.TLS_ADVICE),
+				alert);
 	}
 
 	private void attempt(Dial dial, HandshakeNode self, InetSocketAddress address, Deadline deadline, Cookie cookie,

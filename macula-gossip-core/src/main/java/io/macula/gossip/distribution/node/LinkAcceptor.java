@@ -12,6 +12,7 @@ import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.DistributionSettings;
 import io.macula.gossip.net.QuietClose;
+import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -74,7 +75,7 @@ final class LinkAcceptor {
 		catch (IOException ex) {
 			throw new IOException(
 					"Node '%s' cannot listen on port %d: %s; choose another port, or 0 to let the system choose"
-						.formatted(settings.name(), port, ex.getMessage()),
+						.formatted(settings.name(), port, LogText.messageOf(ex)),
 					ex);
 		}
 	}

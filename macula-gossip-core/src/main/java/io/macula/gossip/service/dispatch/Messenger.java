@@ -20,6 +20,7 @@ import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
+import io.macula.gossip.support.LogText;
 import io.macula.gossip.support.ProcessDirectory;
 import io.macula.gossip.support.ServiceInternals;
 import org.jspecify.annotations.Nullable;
@@ -139,7 +140,7 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 			}
 			catch (RuntimeException | Error ex) {
 				throw failure(CallException.Reason.ANSWER_UNREADABLE, node, process,
-						"the response cannot be read: " + ex.getMessage(), ex);
+						"the response cannot be read: " + LogText.messageOf(ex), ex);
 			}
 		});
 	}

@@ -42,6 +42,7 @@ import io.macula.gossip.service.diagnostics.KeyMismatch;
 import io.macula.gossip.service.diagnostics.Registration;
 import io.macula.gossip.service.diagnostics.Reporting;
 import io.macula.gossip.service.peers.LearnedPeers;
+import io.macula.gossip.support.LogText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -156,7 +157,7 @@ public final class DistributionLinks implements Links {
 		}
 		catch (IOException ex) {
 			throw new GossipConfigurationException("distribution.port",
-					"Links cannot be accepted on TCP port " + this.configuredPort + ": " + ex.getMessage() + ".",
+					"Links cannot be accepted on TCP port " + this.configuredPort + ": " + LogText.messageOf(ex) + ".",
 					"Stop the program that uses the port, or remove the property to let the system choose a port.", ex);
 		}
 	}
