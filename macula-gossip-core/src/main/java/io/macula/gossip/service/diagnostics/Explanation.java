@@ -18,6 +18,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.net.IpLiteral;
 import io.macula.gossip.net.IpNetwork;
+import io.macula.gossip.net.LikelyCauses;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,16 +31,20 @@ public final class Explanation {
 
 	private final GossipStatus status;
 
+	/** Whether this node has peers and runs in Kubernetes. */
+	private final boolean inPod;
+
 	private final List<String> sentences = new ArrayList<>();
 
-	private Explanation(NodeName name, GossipStatus status) {
+	private Explanation(NodeName name, GossipStatus status, boolean inPod) {
 		this.name = name;
 		this.status = status;
+		this.inPod = inPod;
 	}
 
 	public static List<String> of(NodeName name, @Nullable NodeName self, @Nullable GossipNode node,
-			GossipStatus status) {
-		Explanation explanation = new Explanation(name, status);
+			GossipStatus status, boolean inPod) {
+		Explanation explanation = new Explanation(name, status, inPod);
 		explanation.explain(self, node);
 		return List.copyOf(explanation.sentences);
 	}
@@ -111,10 +116,17 @@ public final class Explanation {
 	}
 
 	private void addConflicts() {
+		List<String> causes = new ArrayList<>(List.of("another node has it: make macula.gossip.node-name unique",
+				"this node is its own peer across NAT: set macula.gossip.advertised-host",
+				"its announcements are replayed"));
+		if (this.inPod) {
+			causes.add(0, "the Service in macula.gossip.peers is not headless: create it again with clusterIP: None");
+		}
 		for (GossipRefusal refusal : this.status.refusals()) {
 			if (refusal.reason() == AnnouncementResult.CONFLICT) {
-				add("This name was also announced from %s, %d times, last at %s. Likely causes: 1) another node has it: make macula.gossip.node-name unique; 2) this node is its own peer across NAT: set macula.gossip.advertised-host; 3) its announcements are replayed.",
-						refusal.source().getHostAddress(), refusal.count(), refusal.lastAt());
+				add("This name was also announced from %s, %d times, last at %s. Likely causes: %s.",
+						refusal.source().getHostAddress(), refusal.count(), refusal.lastAt(),
+						LikelyCauses.number(causes));
 			}
 		}
 	}

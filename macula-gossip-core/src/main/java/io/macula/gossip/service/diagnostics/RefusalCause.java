@@ -33,7 +33,11 @@ public enum RefusalCause {
 
 	/** A configured name may well be on two nodes. */
 	NAME_OR_NAT(RateLimitedLog.Kind.CONFLICT,
-			"the announcement has this node's own name. Likely causes: 1) another node has it: make macula.gossip.node-name unique; 2) it has returned through NAT: set macula.gossip.advertised-host and macula.gossip.advertised-port to this node's entry in macula.gossip.peers.");
+			"the announcement has this node's own name. Likely causes: 1) another node has it: make macula.gossip.node-name unique; 2) it has returned through NAT: set macula.gossip.advertised-host and macula.gossip.advertised-port to this node's entry in macula.gossip.peers."),
+
+	/** The proxy of a Service with a cluster IP can lead each pod to itself. */
+	SERVICE(RateLimitedLog.Kind.CONFLICT,
+			"the announcement has this node's own name. Likely causes: 1) the Service in macula.gossip.peers is not headless, so the pods may not find each other: create it again with clusterIP: None; 2) another node has the name: make macula.gossip.node-name unique; 3) this pod is listed by its hostPort or another NAT address of its own: set macula.gossip.advertised-host and macula.gossip.advertised-port to that address.");
 
 	private final RateLimitedLog.Kind kind;
 
@@ -55,11 +59,15 @@ public enum RefusalCause {
 	/**
 	 * Return the cause, or {@code null} if the result says all that is known.
 	 * @param datagram the received bytes, up to the buffer's position
+	 * @param inPod whether this node runs in Kubernetes
 	 */
 	public static @Nullable RefusalCause of(AnnouncementResult result, ByteBuffer datagram, Arrival arrival,
-			GossipSettings settings) {
+			GossipSettings settings, boolean inPod) {
 		if (result == AnnouncementResult.CONFLICT && arrival != Arrival.GROUP
 				&& !settings.callbacks().peerSources().isEmpty()) {
+			if (inPod) {
+				return SERVICE;
+			}
 			return (settings.nodeName() != null) ? NAME_OR_NAT : NAT;
 		}
 		if (result != AnnouncementResult.FORGED && result != AnnouncementResult.FOREIGN) {

@@ -1,5 +1,6 @@
 package io.macula.gossip.service.peers;
 
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -7,7 +8,6 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -28,7 +28,7 @@ final class PeerHost {
 	/** The cluster's DNS and the JVM each keep the address of a deleted pod for 30 s. */
 	private static final long POD_GRACE_NANOS = Duration.ofSeconds(75).toNanos();
 
-	private static final String POD_ADVICE = "check that the headless service is in this pod's namespace, that its selector matches the labels of this pod and the others, and that it has publishNotReadyAddresses";
+	private static final String POD_ADVICE = "check that the Service is headless (clusterIP: None) and in this pod's namespace, that its selector matches the labels of this pod and the others, and that it has publishNotReadyAddresses";
 
 	private final PeerAddress peer;
 
@@ -125,29 +125,57 @@ final class PeerHost {
 	}
 
 	/**
+	 * Return whether an address belongs to this host, and this node can send to one of
+	 * the host's addresses in the other family.
+	 */
+	boolean hasWorkingAlternative(InetSocketAddress address, Map<InetSocketAddress, String> sendFailures) {
+		Set<InetSocketAddress> all = this.addresses;
+		return all.contains(address) && all.stream()
+			.anyMatch((other) -> isIpv4(other) != isIpv4(address) && !sendFailures.containsKey(other));
+	}
+
+	private static boolean isIpv4(InetSocketAddress address) {
+		return address.getAddress() instanceof Inet4Address;
+	}
+
+	/**
 	 * Describe this host and its last error.
 	 * @param sendFailures the error of the last announcement to each address where
 	 * sending failed
 	 * @param inPod whether this node runs in Kubernetes
+	 * @param linked whether any other node is up
 	 */
-	GossipPeer describe(Map<InetSocketAddress, String> sendFailures, boolean inPod) {
-		String lastError = this.addresses.stream()
-			.map(sendFailures::get)
-			.filter(Objects::nonNull)
-			.findFirst()
-			.orElse(null);
+	GossipPeer describe(Map<InetSocketAddress, String> sendFailures, boolean inPod, boolean linked) {
+		return new GossipPeer(this.peer.text(), List.copyOf(this.addresses), lastError(sendFailures, inPod, linked));
+	}
+
+	private @Nullable String lastError(Map<InetSocketAddress, String> sendFailures, boolean inPod, boolean linked) {
 		if (this.unresolved && this.responded && inPod) {
-			lastError = "the name no longer resolves, as when its service has no pod";
+			return "the name no longer resolves, as when its service has no pod";
 		}
-		else if (this.unresolved) {
-			lastError = "the name does not resolve: correct %s, or %s".formatted(this.source,
+		if (this.unresolved) {
+			return "the name does not resolve: correct %s, or %s".formatted(this.source,
 					inPod ? POD_ADVICE : "add the name to DNS or the hosts file");
 		}
-		else if (lastError == null && this.overdue && !this.responded) {
-			lastError = "none of its addresses has responded: " + (inPod ? POD_ADVICE + "; also " : "")
-					+ "check that a node with the same port and secret runs there, and that no firewall drops UDP";
+		String inOneFamily = null;
+		for (InetSocketAddress address : this.addresses) {
+			String failure = sendFailures.get(address);
+			if (failure != null) {
+				if (!hasWorkingAlternative(address, sendFailures)) {
+					return failure;
+				}
+				inOneFamily = "%s, but only over %s".formatted(failure, isIpv4(address) ? "IPv4" : "IPv6");
+			}
 		}
-		return new GossipPeer(this.peer.text(), List.copyOf(this.addresses), lastError);
+		return (this.overdue && !this.responded) ? describeSilence(inPod, linked) : inOneFamily;
+	}
+
+	private static String describeSilence(boolean inPod, boolean linked) {
+		String checks = (inPod ? POD_ADVICE + "; also " : "")
+				+ "check that a node with the same port and secret runs there, and that no firewall drops UDP";
+		return "none of its addresses has responded" + (linked
+				? ". Likely causes: 1) it answers from another address, which is harmless if its node is among the members; 2) it is down, or the cluster is split: "
+				: ": ") + checks;
 	}
 
 }

@@ -10,6 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -37,6 +40,12 @@ public final class Peers {
 
 	private volatile boolean inPod;
 
+	private volatile BooleanSupplier linked = () -> false;
+
+	private final AtomicBoolean noticed = new AtomicBoolean();
+
+	private final AtomicReference<@Nullable String> notice = new AtomicReference<>();
+
 	/**
 	 * Create the peers.
 	 * @param sources supply the hosts to announce this node to
@@ -60,10 +69,16 @@ public final class Peers {
 	 * Describe this node.
 	 * @param isSelf tests whether a peer is this node
 	 * @param inPod whether it runs in Kubernetes
+	 * @param linked tests whether any other node is up
 	 */
-	public void setLocalNode(Predicate<InetSocketAddress> isSelf, boolean inPod) {
+	public void setLocalNode(Predicate<InetSocketAddress> isSelf, boolean inPod, BooleanSupplier linked) {
 		this.isSelf = isSelf;
 		this.inPod = inPod;
+		this.linked = linked;
+	}
+
+	public boolean isInPod() {
+		return this.inPod;
 	}
 
 	/**
@@ -93,7 +108,7 @@ public final class Peers {
 		for (SourcedPeers source : this.sources) {
 			for (PeerHost host : source.hosts()) {
 				if (host.review(this.isSelf, this.inPod, now)) {
-					overdue.add(host.describe(this.failures, this.inPod));
+					overdue.add(host.describe(this.failures, this.inPod, this.linked.getAsBoolean()));
 				}
 			}
 		}
@@ -178,8 +193,33 @@ public final class Peers {
 		}
 	}
 
+	/**
+	 * Return whether a failed send needs no warning, because the peer's other address
+	 * family works. The first such failure is kept for {@link #takeNotice()}. Call this
+	 * after sending to all targets.
+	 */
+	public boolean tolerate(InetSocketAddress target, String failure) {
+		boolean tolerated = this.sources.stream()
+			.flatMap((source) -> source.hosts().stream())
+			.anyMatch((host) -> host.hasWorkingAlternative(target, this.failures));
+		if (tolerated && this.noticed.compareAndSet(false, true)) {
+			this.notice.set("announcing to the peer '%s' in its other address family, because sending to %s failed: %s"
+				.formatted(target.getHostString(), target.getAddress().getHostAddress(), failure));
+		}
+		return tolerated;
+	}
+
+	/**
+	 * Return the line about the first tolerated failure, only once.
+	 */
+	public @Nullable String takeNotice() {
+		return this.notice.getAndSet(null);
+	}
+
 	public List<GossipPeer> list() {
-		return this.sources.stream().flatMap((source) -> source.list(this.failures, this.inPod).stream()).toList();
+		return this.sources.stream()
+			.flatMap((source) -> source.list(this.failures, this.inPod, this.linked.getAsBoolean()).stream())
+			.toList();
 	}
 
 	/**

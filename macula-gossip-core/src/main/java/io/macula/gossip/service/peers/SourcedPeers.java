@@ -97,10 +97,11 @@ public final class SourcedPeers {
 	 * @param sendFailures the error of the last announcement to each address where
 	 * sending failed
 	 * @param inPod whether this node runs in Kubernetes
+	 * @param linked whether any other node is up
 	 */
-	List<GossipPeer> list(Map<InetSocketAddress, String> sendFailures, boolean inPod) {
+	List<GossipPeer> list(Map<InetSocketAddress, String> sendFailures, boolean inPod, boolean linked) {
 		List<GossipPeer> described = new ArrayList<>();
-		this.hosts.values().forEach((host) -> described.add(host.describe(sendFailures, inPod)));
+		this.hosts.values().forEach((host) -> described.add(host.describe(sendFailures, inPod, linked)));
 		described.addAll(this.failures);
 		return described;
 	}

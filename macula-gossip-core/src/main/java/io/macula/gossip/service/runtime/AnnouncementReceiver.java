@@ -79,7 +79,8 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 		Decoded decoded = this.decoder.decode(datagram.array(), datagram.position());
 		AnnouncementResult result = (decoded instanceof Decoded.Refusal refusal) ? refused(refusal, datagram, source)
 				: handle(decoded, source, arrival, origin);
-		this.diagnosis.received(result, RefusalCause.of(result, datagram, arrival, this.settings), source, origin);
+		this.diagnosis.received(result, RefusalCause.of(result, datagram, arrival, this.settings, this.peers.isInPod()),
+				source, origin);
 		this.reporting.counters().count(result);
 	}
 

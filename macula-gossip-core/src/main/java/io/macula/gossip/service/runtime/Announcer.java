@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
@@ -119,11 +121,19 @@ final class Announcer {
 		Collection<InetSocketAddress> targets = leaveMessage ? this.peers.leaveTargets(this.transport.nanoTime())
 				: this.peers.targets(this.transport.nanoTime());
 		targets.removeIf(this.isSelf);
+		Map<InetSocketAddress, String> failures = new LinkedHashMap<>();
 		for (InetSocketAddress target : targets) {
 			String failure = send(() -> this.channel.send(target, datagram), leaveMessage,
 					(problem) -> this.peers.sent(target, problem));
-			warn(failure, "Announcing to " + target.getAddress().getHostAddress());
+			if (failure != null) {
+				failures.put(target, failure);
+			}
 		}
+		failures.forEach((target, failure) -> {
+			if (!this.peers.tolerate(target, failure)) {
+				warn(failure, "Announcing to " + target.getAddress().getHostAddress());
+			}
+		});
 	}
 
 	/**

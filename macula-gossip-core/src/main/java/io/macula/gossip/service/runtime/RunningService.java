@@ -135,8 +135,10 @@ public final class RunningService {
 	 */
 	public synchronized void open() {
 		checkUnicast();
-		this.peers.setLocalNode(this::isSelf, !this.settings.callbacks().peerSources().isEmpty()
-				&& this.settings.callbacks().defaultMetadata().get().containsKey(ServiceMetadata.POD));
+		this.peers.setLocalNode(this::isSelf,
+				!this.settings.callbacks().peerSources().isEmpty()
+						&& this.settings.callbacks().defaultMetadata().get().containsKey(ServiceMetadata.POD),
+				this::isLinked);
 		chooseInterfaceByPeers();
 		openSession();
 		logStart();
@@ -144,6 +146,11 @@ public final class RunningService {
 		this.settings.threads().add(this.networkMonitor.thread());
 		this.networkMonitor.start();
 		this.networkMonitor.wakeUp();
+	}
+
+	private boolean isLinked() {
+		GossipSession current = this.session;
+		return current != null && !current.queries().isAlone();
 	}
 
 	private boolean isSelf(InetSocketAddress peer) {
@@ -261,7 +268,7 @@ public final class RunningService {
 			this.reporting.logger().info("Cluster '" + this.settings.cluster() + "': now on " + describeInterfaces());
 		}
 		logProblems();
-		logOverduePeers(now);
+		logPeerProblems(now);
 		GossipSession current = this.session;
 		if (current != null) {
 			current.loop().keepTicking();
@@ -383,7 +390,11 @@ public final class RunningService {
 		}
 	}
 
-	private void logOverduePeers(long now) {
+	private void logPeerProblems(long now) {
+		String notice = this.peers.takeNotice();
+		if (notice != null) {
+			this.reporting.logger().info("Cluster '%s': %s.".formatted(this.settings.cluster(), notice));
+		}
 		this.peers.takeOverdue(now)
 			.stream()
 			.collect(Collectors.groupingBy((peer) -> String.valueOf(peer.lastError()),

@@ -88,7 +88,7 @@ public final class SessionQueries {
 			return Stream.concat(Stream.of(departure), status.problems().stream()).toList();
 		}
 		List<String> sentences = new ArrayList<>(
-				Explanation.of(name, self, (member != null) ? current(member) : null, status));
+				Explanation.of(name, self, (member != null) ? current(member) : null, status, this.peers.isInPod()));
 		sentences.addAll(this.links.rareCauses(name));
 		String unregistered = this.state.diagnosis()
 			.registration()
@@ -163,7 +163,7 @@ public final class SessionQueries {
 		this.wasConnected = true;
 	}
 
-	private boolean isAlone() {
+	boolean isAlone() {
 		return this.loop.view().members().stream().allMatch((member) -> member.state() == NodeState.DISCOVERED);
 	}
 

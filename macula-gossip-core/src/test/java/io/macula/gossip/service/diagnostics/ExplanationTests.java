@@ -120,15 +120,15 @@ class ExplanationTests {
 	@Test
 	void whenServiceIsNotRunningShouldSaySo() {
 		GossipStatus stopped = GossipStatus.builder(GROUP).running(false).build();
-		assertThat(Explanation.of(NEAR, null, null, stopped)).singleElement().asString().contains("not running");
+		assertThat(Explanation.of(NEAR, null, null, stopped, false)).singleElement().asString().contains("not running");
 	}
 
 	private List<String> explain(NodeName name) {
-		return Explanation.of(name, SELF, null, status());
+		return Explanation.of(name, SELF, null, status(), false);
 	}
 
 	private List<String> explain(GossipNode node) {
-		return Explanation.of(node.name(), SELF, node, status());
+		return Explanation.of(node.name(), SELF, node, status(), false);
 	}
 
 	private GossipStatus status() {

@@ -65,18 +65,18 @@ class PeersTests extends AbstractPeersTests {
 
 	@Test
 	void errorShouldSuggestLikelyCausesWhenAKubernetesServiceNameDoesNotResolve() {
-		this.peers.setLocalNode((peer) -> false, true);
+		this.peers.setLocalNode((peer) -> false, true, () -> false);
 		this.peers.refresh();
 		assertThat(this.peers.list().get(0).lastError()).contains("namespace", "selector").doesNotContain("hosts file");
 		assertThat(this.peers.takeOverdue(0)).isEmpty();
 		assertThat(this.peers.takeOverdue(60 * SECOND)).isEmpty();
 		assertThat(this.peers.takeOverdue(75 * SECOND)).hasSize(2)
-			.allSatisfy((peer) -> assertThat(peer.lastError()).contains("namespace", "selector"));
+			.allSatisfy((peer) -> assertThat(peer.lastError()).contains("clusterIP: None", "namespace", "selector"));
 	}
 
 	@Test
 	void errorShouldNotMentionThePodSelectorWhenAKubernetesServiceStopsResolving() {
-		this.peers.setLocalNode((peer) -> false, true);
+		this.peers.setLocalNode((peer) -> false, true, () -> false);
 		this.names.put("gossip", List.of("10.0.0.1"));
 		this.peers.refresh();
 		this.peers.heardFrom(at("10.0.0.1", 7).getAddress());
@@ -87,7 +87,7 @@ class PeersTests extends AbstractPeersTests {
 
 	@Test
 	void dnsResultShouldCountAsUpToDateOnceItIncludesTheLocalNode() {
-		this.peers.setLocalNode(at("10.0.0.1", 45892)::equals, true);
+		this.peers.setLocalNode(at("10.0.0.1", 45892)::equals, true, () -> false);
 		this.peers.refresh();
 		assertThat(this.peers.mayBeOutdated()).isTrue();
 		this.names.put("gossip", List.of("10.0.0.1"));
@@ -103,6 +103,35 @@ class PeersTests extends AbstractPeersTests {
 		assertThat(this.peers.list()).extracting(GossipPeer::lastError).containsExactly("Network is unreachable", null);
 		this.peers.sent(at("10.0.0.1", 45892), null);
 		assertThat(this.peers.list()).extracting(GossipPeer::lastError).containsOnlyNulls();
+	}
+
+	@Test
+	void failedSendShouldBeToleratedOnlyWhileTheOtherFamilyOfTheSamePeerWorks() {
+		this.names.put("gossip", List.of("10.0.0.1", "10.0.0.2", "fd00::1"));
+		this.peers.refresh();
+		assertThat(failAndTolerate("fd00::1")).isTrue();
+		assertThat(this.peers.takeNotice()).contains("fd00:", "unreachable");
+		assertThat(this.peers.list().get(0).lastError()).isEqualTo("unreachable, but only over IPv6");
+		assertThat(failAndTolerate("10.0.0.1")).isFalse();
+		assertThat(failAndTolerate("fd00::1")).isTrue();
+		assertThat(failAndTolerate("10.0.0.2")).isFalse();
+		assertThat(failAndTolerate("fd00::1")).isFalse();
+		assertThat(this.peers.takeNotice()).isNull();
+	}
+
+	@Test
+	void toleratedFailureShouldNotHideThatAPeerDoesNotRespond() {
+		this.names.put("gossip", List.of("10.0.0.1", "fd00::1"));
+		this.peers.refresh();
+		failAndTolerate("fd00::1");
+		this.peers.takeOverdue(0);
+		assertThat(this.peers.takeOverdue(10 * SECOND).get(0).lastError()).contains("has responded", "firewall")
+			.doesNotContain("harmless");
+	}
+
+	private boolean failAndTolerate(String address) {
+		this.peers.sent(at(address, 45892), "unreachable");
+		return this.peers.tolerate(at(address, 45892), "unreachable");
 	}
 
 	@Test

@@ -190,6 +190,39 @@ class FirstClusterContractTests {
 	}
 
 	@TestFactory
+	List<DynamicTest> adviceAboutASeedShouldNameTheLikeliestCauseFirst() {
+		String notHeadless = "1\\) the Service in macula.gossip.peers is not headless[^;]*clusterIP: None";
+		Step listThePods = (hosts) -> {
+			assertThat(hosts.first().ask("explain-self")).containsPattern(notHeadless);
+			hosts.restartBoth("peers=172.17.0.3,172.17.0.4");
+		};
+		return List.of(
+				ownWarning("a Service that is not headless", Hosts::startPodsBehindAService, notHeadless, listThePods),
+				ownWarning("a Service that is not headless, with node names",
+						(hosts) -> hosts.startPodsBehindAService("node-name=app@172.17.0.{n}"), notHeadless,
+						listThePods),
+				ownWarning("an IPv6 seed in a JVM without IPv6",
+						(hosts) -> hosts.network("no-multicast", "all")
+							.options("-Djava.net.preferIPv4Stack=true")
+							.start(1, "peers=[fd00::2]")
+							.start(2),
+						"no IPv6.*java.net.preferIPv4Stack", (hosts) -> hosts.first().start("peers=10.77.0.2")),
+				row("a seed that answers from another address", (hosts) -> {
+					hosts.network("no-multicast", "all").network("add-address", 2, "10.77.0.12");
+					hosts.start(2).start(1, "peers=10.77.0.12").awaitLink();
+					awaitLine(hosts.second(), "WARN ",
+							"1\\) it answers from another address, which is harmless.*split");
+				}),
+				row("a seed that is off",
+						(hosts) -> awaitLine(hosts.start(1, "peers=seed").first(), "WARN ",
+								"has responded: check that a node")),
+				quiet("a seed with an IPv6 address that has no route", (hosts) -> {
+					hosts.network("no-multicast", "all").start(2).start(1, "peers=seed").awaitLink();
+					awaitLine(hosts.second(), "INFO .*'seed'", "Network is unreachable");
+				}));
+	}
+
+	@TestFactory
 	List<DynamicTest> whenTheSetUpIsCorrectShouldLogNoProblem() {
 		return List.of(
 				quiet("a rolling restart",

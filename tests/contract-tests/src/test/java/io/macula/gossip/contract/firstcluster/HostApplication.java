@@ -41,7 +41,9 @@ public final class HostApplication {
 			case "links" -> Cluster.service(context).getConnected().size();
 			case "problems" -> endpoint().problems();
 			case "warnings" -> endpoint().warnings();
-			case "reasons" -> endpoint().members() + " " + endpoint().refused() + " " + endpoint().problems();
+			case "reasons" -> endpoint().members() + " " + endpoint().refused() + " " + endpoint().problems() + " "
+					+ endpoint().peers();
+			case "explain-self" -> Cluster.service(context).explain(Cluster.service(context).getNodeName());
 			default -> throw new IllegalArgumentException(command[0]);
 		};
 	}

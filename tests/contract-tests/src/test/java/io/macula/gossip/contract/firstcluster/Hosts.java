@@ -20,7 +20,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The virtual LAN of one test scenario. It has two hosts: box1 (10.77.0.1) and box2
- * (10.77.0.2). Neither host can resolve the other host's name.
+ * (10.77.0.2). Neither host can resolve the other host's name. The name {@code seed} has
+ * box2's address, and an IPv6 address without a route.
  */
 final class Hosts implements AutoCloseable {
 
@@ -32,6 +33,8 @@ final class Hosts implements AutoCloseable {
 	private final List<Host> applications = new ArrayList<>();
 
 	private final List<ChildProcess> others = new ArrayList<>();
+
+	private final List<String> options = new ArrayList<>();
 
 	private final Path directory;
 
@@ -100,13 +103,38 @@ final class Hosts implements AutoCloseable {
 		return this;
 	}
 
+	/**
+	 * Add JVM options for the applications that start later.
+	 */
+	Hosts options(String... options) {
+		this.options.addAll(List.of(options));
+		return this;
+	}
+
+	/**
+	 * Start two pods, 172.17.0.3 and 172.17.0.4, whose peer is a Service with a cluster
+	 * IP. Its proxy leads each pod to itself.
+	 */
+	Hosts startPodsBehindAService(String... settings) throws Exception {
+		network("up", 4).options("-Dspring.main.cloud-platform=kubernetes", "-DHOSTNAME=orders");
+		for (int pod = 3; pod <= 4; pod++) {
+			network("container", 1, pod).filter(pod, "ip daddr 224.0.0.0/4 drop");
+			network("exec", 1, "ip", "link", "set", "veth" + pod, "type", "bridge_slave", "hairpin", "on");
+			network("exec", 1, "nft",
+					"add rule ip nat published ip saddr 172.17.0.%1$s ip daddr 10.77.0.96 dnat to 172.17.0.%1$s"
+						.formatted(pod));
+			start(pod, StringUtils.addStringToArray(forHost(pod, settings), "peers=10.77.0.96"));
+		}
+		return this;
+	}
+
 	Hosts startBoth(String... settings) throws Exception {
 		return start(1, forHost(1, settings)).start(2, forHost(2, settings));
 	}
 
 	Hosts start(int host, String... settings) throws Exception {
 		Path names = Files.writeString(this.directory.resolve("hosts" + host),
-				"127.0.0.1 localhost\n10.77.0.%1$s box%1$s\n".formatted(host));
+				"127.0.0.1 localhost\n10.77.0.%1$s box%1$s\n10.77.0.2 seed\nfd00::2 seed\n".formatted(host));
 		List<String> command = new ArrayList<>(this.lan.command(host));
 		String bundle = "-Dspring.ssl.bundle.jks.links.";
 		command.addAll(ChildProcess.java("-Xmx128m", "-XX:+UseSerialGC", "-Djdk.net.hosts.file=" + names,
@@ -115,6 +143,7 @@ final class Hosts implements AutoCloseable {
 			command.addAll(List.of(bundle + store + ".location=" + this.keyStore.toUri(),
 					bundle + store + ".password=changeit"));
 		}
+		command.addAll(this.options);
 		command.add(HostApplication.class.getName());
 		starts.acquire();
 		try {
