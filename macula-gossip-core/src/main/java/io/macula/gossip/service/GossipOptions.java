@@ -112,7 +112,7 @@ final class GossipOptions {
 	Runnable awaitListeners = () -> {
 	};
 
-	Runnable beforeSockets = () -> {
+	Consumer<GossipSettings> beforeSockets = (settings) -> {
 	};
 
 	boolean ready = true;

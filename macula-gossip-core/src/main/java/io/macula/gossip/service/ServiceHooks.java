@@ -2,10 +2,14 @@ package io.macula.gossip.service;
 
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.Internal;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.net.ThisMachine;
+import io.macula.gossip.service.config.GossipSettings;
 
 import org.springframework.aop.framework.AopProxyUtils;
 
@@ -37,10 +41,21 @@ public final class ServiceHooks {
 	/**
 	 * Add a check that runs whenever the service starts with real sockets.
 	 * @param builder the builder of the service
-	 * @param check throws to prevent the start
+	 * @param check takes the settings of the service, and throws to prevent the start
 	 */
-	public static void beforeSockets(GossipClusterBuilder builder, Runnable check) {
+	public static void beforeSockets(GossipClusterBuilder builder, Consumer<GossipSettings> check) {
 		builder.options.beforeSockets = check;
+	}
+
+	/**
+	 * Remove the Erlang nodes that may be on other hosts. An invalid name stays, so that
+	 * the builder reports it.
+	 * @param builder the builder of a test's service
+	 */
+	public static void removeRemoteErlangNodes(GossipClusterBuilder builder) {
+		builder.erlangNodes(builder.options.erlangNodes.stream()
+			.filter((name) -> !NodeName.isValid(name) || ThisMachine.isHost(NodeName.of(name).host()))
+			.toList());
 	}
 
 	/**

@@ -9,6 +9,7 @@ import java.util.List;
 
 import io.macula.gossip.ListenOn;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
+import io.macula.gossip.service.ServiceHooks;
 
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -29,20 +30,24 @@ class LoopbackConfiguration {
 		int port = freePort();
 		int epmdPort = freeEpmdPort();
 		// Override every setting that could reach another host or cause a port conflict
-		return (builder) -> builder.addr(null)
-			.interfaces(List.of(LOOPBACK))
-			.ttl(0)
-			.port(port)
-			.peers(List.of())
-			.peerSources(List.of())
-			.links((links) -> {
-				links.setEpmdPort(epmdPort);
-				links.setEmbeddedEpmd(true);
-				links.setPort(0);
-				links.setListenOn(ListenOn.CHOSEN);
-			})
-			.standalone(false)
-			.autoStartup(true);
+		return (builder) -> {
+			ServiceHooks.removeRemoteErlangNodes(builder);
+			builder.addr(null)
+				.interfaces(List.of(LOOPBACK))
+				.ttl(0)
+				.port(port)
+				.peers(List.of())
+				.peerSources(List.of())
+				.links((links) -> {
+					links.setEpmdPort(epmdPort);
+					links.setEmbeddedEpmd(true);
+					links.setPort(0);
+					links.setAdvertisedPort(null);
+					links.setListenOn(ListenOn.CHOSEN);
+				})
+				.standalone(false)
+				.autoStartup(true);
+		};
 	}
 
 	private static int freePort() {

@@ -154,8 +154,14 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 		 * the settings that decide what it does by itself.
 		 */
 		private boolean countsAsUnset(Setting setting) {
-			return this.standalone && !setting.shortName().matches("leader\\.(candidate|role)|(cache|phoenix)\\..*")
-					&& this.placeholders.findUnresolved(setting) != null;
+			if (!this.standalone || setting.shortName().matches("leader\\.(candidate|role)|(cache|phoenix)\\..*")) {
+				return false;
+			}
+			String variable = this.placeholders.findUnresolved(setting);
+			if (variable != null) {
+				TestEnvironment.noteUnset(setting, variable, PropertyChecks.this.environment);
+			}
+			return variable != null;
 		}
 
 		private boolean isUnsetInTest(Setting setting) {

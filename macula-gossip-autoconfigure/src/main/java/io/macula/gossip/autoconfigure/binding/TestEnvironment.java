@@ -1,10 +1,16 @@
 package io.macula.gossip.autoconfigure.binding;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.LinkSettings;
+import io.macula.gossip.service.GossipClusterBuilder;
+import io.macula.gossip.service.ServiceHooks;
+import io.macula.gossip.service.config.GossipSettings;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.bind.BindContext;
@@ -37,11 +43,24 @@ public final class TestEnvironment {
 	private static final String LITERAL = "macula\\.gossip\\.(cache\\.names|metadata).*";
 
 	/**
-	 * These do not decide whom the node reaches.
+	 * Not kept in the property source, because a library such as Jasypt wraps that.
 	 */
-	private static final String INTEGRATIONS = "(cache|discovery|drain|hazelcast|health|leader|phoenix)\\..*";
+	private static final Map<Environment, TestEnvironment> tests = Collections.synchronizedMap(new WeakHashMap<>());
 
-	private TestEnvironment() {
+	private final boolean testNetwork;
+
+	private final Set<ConfigurationPropertyName> skippedByConditions = ConcurrentHashMap.newKeySet();
+
+	/** The settings that count as unset, each with the variable that it refers to. */
+	private final Map<String, String> unset = new ConcurrentHashMap<>();
+
+	private TestEnvironment(boolean testNetwork) {
+		this.testNetwork = testNetwork;
+	}
+
+	private static TestEnvironment of(Environment environment) {
+		// A child context inherits the property source, but has its own environment
+		return tests.computeIfAbsent(environment, (child) -> new TestEnvironment(false));
 	}
 
 	/**
@@ -51,12 +70,14 @@ public final class TestEnvironment {
 	 * @param testNetwork whether the node runs in memory or on loopback
 	 */
 	public static void prepare(ConfigurableEnvironment environment, boolean testNetwork) {
+		tests.put(environment, new TestEnvironment(testNetwork));
+		MapPropertySource quiet = new MapPropertySource(NAME, Map.of(AUTO_STARTUP.toString(), false));
 		MutablePropertySources sources = environment.getPropertySources();
 		if (sources.contains(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME)) {
-			sources.addAfter(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, new Source(testNetwork));
+			sources.addAfter(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, quiet);
 		}
 		else {
-			sources.addLast(new Source(testNetwork));
+			sources.addLast(quiet);
 		}
 	}
 
@@ -83,7 +104,7 @@ public final class TestEnvironment {
 						|| !isUnresolved(name, environment)) {
 					return target;
 				}
-				source(environment).skippedByConditions.add(name);
+				of(environment).skippedByConditions.add(name);
 				return null;
 			}
 
@@ -98,7 +119,7 @@ public final class TestEnvironment {
 	 */
 	static boolean countsAsUnset(Setting setting, @Nullable String variable, Environment environment) {
 		ConfigurationPropertyName name = setting.property().getName();
-		if (variable == null && source(environment).skippedByConditions.contains(name)) {
+		if (variable == null && isTest(environment) && of(environment).skippedByConditions.contains(name)) {
 			throw new GossipConfigurationException(setting.shortName(),
 					"The value decides which beans exist, but its variable is set only after that decision.",
 					"Set the variable in the test's properties, or with @DynamicPropertySource.");
@@ -106,25 +127,47 @@ public final class TestEnvironment {
 		if (variable == null || !mayCountAsUnset(name, environment)) {
 			return false;
 		}
-		if (!setting.shortName().matches(INTEGRATIONS)) {
-			source(environment).unsetNetworkSettings.put(setting.shortName(), variable);
-		}
+		noteUnset(setting, variable, environment);
 		return true;
 	}
 
 	/**
-	 * Fail if a test starts its node on the real network although a setting of the node
-	 * has counted as unset. It might use other interfaces, or no TLS.
+	 * Remember that a value counts as unset, if the environment is a test's.
 	 */
-	public static void checkBeforeOpeningSockets(Environment environment) {
-		Source source = source(environment);
-		if (!source.testNetwork) {
-			source.unsetNetworkSettings.forEach((setting, variable) -> {
+	static void noteUnset(Setting setting, String variable, Environment environment) {
+		if (isTest(environment)) {
+			of(environment).unset.put(setting.shortName(), variable);
+		}
+	}
+
+	/**
+	 * Adapt a test's node to the values that count as unset. Call this after the
+	 * customizers.
+	 */
+	public static void adapt(GossipClusterBuilder builder, Environment environment) {
+		if (isTest(environment)) {
+			TestEnvironment test = of(environment);
+			builder.links(test::removeAdvertisedPortOfUnsetPort);
+			if (!test.testNetwork) {
+				ServiceHooks.beforeSockets(builder, test::checkExposure);
+			}
+		}
+	}
+
+	private void removeAdvertisedPortOfUnsetPort(LinkSettings links) {
+		if (links.getPort() == 0 && this.unset.containsKey("distribution.port")) {
+			links.setAdvertisedPort(null);
+		}
+	}
+
+	private void checkExposure(GossipSettings node) {
+		this.unset.forEach((setting, variable) -> {
+			if (NodeExposure.growsWithout(setting, node)) {
 				throw new GossipConfigurationException(setting,
 						"The value refers to the variable '%s', which is not set.".formatted(variable),
 						"Set it in a test that starts its node on the real network, or use @EnableGossip.");
-			});
-		}
+			}
+		});
 	}
 
 	/**
@@ -136,39 +179,12 @@ public final class TestEnvironment {
 	}
 
 	private static boolean mayStartOnRealNetwork(Environment environment) {
-		return !source(environment).testNetwork && (isUnresolved(AUTO_STARTUP, environment)
+		return !of(environment).testNetwork && (isUnresolved(AUTO_STARTUP, environment)
 				|| Binder.get(environment).bind(AUTO_STARTUP, Bindable.of(Boolean.class)).orElseGet(() -> true));
 	}
 
 	private static boolean isUnresolved(ConfigurationPropertyName name, Environment environment) {
 		return Binder.get(environment).bind(name, Bindable.of(String.class)).orElseGet(() -> "").contains("${");
-	}
-
-	/**
-	 * Return the test's source, or an empty one if there is none or a library has wrapped
-	 * it.
-	 */
-	private static Source source(Environment environment) {
-		return (environment instanceof ConfigurableEnvironment configurable
-				&& configurable.getPropertySources().get(NAME) instanceof Source source) ? source : new Source(false);
-	}
-
-	/**
-	 * Turns off auto-startup, and remembers what has counted as unset.
-	 */
-	private static final class Source extends MapPropertySource {
-
-		private final boolean testNetwork;
-
-		private final Set<ConfigurationPropertyName> skippedByConditions = ConcurrentHashMap.newKeySet();
-
-		private final Map<String, String> unsetNetworkSettings = new ConcurrentHashMap<>();
-
-		Source(boolean testNetwork) {
-			super(NAME, Map.of(AUTO_STARTUP.toString(), false));
-			this.testNetwork = testNetwork;
-		}
-
 	}
 
 }

@@ -101,7 +101,7 @@ public final class RunningService {
 	public RunningService(GossipSettings settings, LocalNodeName name, Reporting reporting, Messenger messenger,
 			LocalState local) {
 		if (settings.transport() == Transport.sockets()) {
-			settings.callbacks().beforeSockets().run();
+			settings.callbacks().beforeSockets().accept(settings);
 		}
 		this.settings = settings;
 		this.name = name;
@@ -411,6 +411,20 @@ public final class RunningService {
 					.formatted(this.settings.cluster(), this.name.get()));
 			return;
 		}
+		// No host can join a network in memory
+		if (this.settings.transport().requiresChallenge()) {
+			warnIfOpen();
+		}
+		List<String> peers = this.settings.callbacks().peerSources().stream().map(RunningService::describe).toList();
+		this.reporting.logger()
+			.info("Cluster '%s': joined as %s on %s. Announcing to %s port %d%s every %d ms. %s".formatted(
+					this.settings.cluster(), this.name.get(), describeInterfaces(),
+					this.settings.group().getAddress().getHostAddress(), this.settings.group().getPort(),
+					peers.isEmpty() ? "" : " and to " + String.join(", ", peers), this.settings.interval().toMillis(),
+					describeAdmission()));
+	}
+
+	private void warnIfOpen() {
 		CookieChoice cookies = this.settings.cookies();
 		if (cookies != null && cookies.open()) {
 			this.reporting.logger()
@@ -424,13 +438,6 @@ public final class RunningService {
 						+ "Remove it from macula.gossip.distribution.accepted-cookies once every node has the new key, "
 						+ "or set another macula.gossip.distribution.cookie");
 		}
-		List<String> peers = this.settings.callbacks().peerSources().stream().map(RunningService::describe).toList();
-		this.reporting.logger()
-			.info("Cluster '%s': joined as %s on %s. Announcing to %s port %d%s every %d ms. %s".formatted(
-					this.settings.cluster(), this.name.get(), describeInterfaces(),
-					this.settings.group().getAddress().getHostAddress(), this.settings.group().getPort(),
-					peers.isEmpty() ? "" : " and to " + String.join(", ", peers), this.settings.interval().toMillis(),
-					describeAdmission()));
 	}
 
 	private String describeAdmission() {

@@ -25,6 +25,17 @@ record Row(String kind, List<String> words) {
 		return this.words.get(0).replaceFirst("=.*", "").replaceFirst("^metadata\\..*", "metadata");
 	}
 
+	/**
+	 * Return the settings as properties, with the given ports for the three placeholders.
+	 */
+	List<String> properties(String own, String shared, String port) {
+		return this.words.stream()
+			.filter((word) -> word.contains("="))
+			.map((setting) -> "macula.gossip."
+					+ setting.replace("{own}", own).replace("{shared}", shared).replace("{port}", port))
+			.toList();
+	}
+
 	boolean has(String word) {
 		return this.words.contains(word);
 	}

@@ -3,6 +3,7 @@ package io.macula.gossip.contract.settings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.leader.Leadership;
@@ -41,12 +42,9 @@ final class RowCluster implements AutoCloseable {
 	}
 
 	void startWithSetting() {
-		String own = freePort();
-		start(this.row.words()
+		start(this.row.properties(freePort(), this.sharedPort, this.port)
 			.stream()
-			.filter((word) -> word.contains("="))
-			.map((setting) -> "--macula.gossip."
-					+ setting.replace("{own}", own).replace("{shared}", this.sharedPort).replace("{port}", this.port))
+			.map("--"::concat)
 			.toArray(String[]::new));
 	}
 
@@ -62,17 +60,24 @@ final class RowCluster implements AutoCloseable {
 			builder.properties("macula.gossip.secret=a long random text");
 		}
 		if (this.row.has("distribution.ssl.bundle=links")) {
-			builder.properties("spring.ssl.bundle.jks.links.key.alias=node");
-			for (String store : List.of("keystore", "truststore")) {
-				String prefix = "spring.ssl.bundle.jks.links." + store;
-				builder.properties(prefix + ".location=" + this.keyStore.toUri(), prefix + ".password=changeit");
-			}
+			bundle(this.keyStore).forEach(builder::properties);
 		}
 		ConfigurableApplicationContext context = builder.run(arguments);
 		this.contexts.add(context);
 		if (this.row.has("auto-startup=false")) {
 			Cluster.service(context).start();
 		}
+	}
+
+	/**
+	 * Return the properties that define the SSL bundle {@code links}.
+	 */
+	static List<String> bundle(Path keyStore) {
+		return Stream
+			.of("key.alias=node", "keystore.location=" + keyStore.toUri(), "keystore.password=changeit",
+					"truststore.location=" + keyStore.toUri(), "truststore.password=changeit")
+			.map("spring.ssl.bundle.jks.links."::concat)
+			.toList();
 	}
 
 	void stopOldest() {

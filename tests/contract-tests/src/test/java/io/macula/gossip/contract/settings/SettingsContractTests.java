@@ -82,7 +82,7 @@ class SettingsContractTests {
 		Path keyStore = TestCertificates.create(directory).store();
 		Row.all()
 			.stream()
-			.filter((row) -> !row.kind().equals("exempt"))
+			.filter((row) -> row.kind().matches("any|shared"))
 			.forEach((row) -> this.clusters.put(row, new RowCluster(row, keyStore)));
 		this.clusters.values().forEach(RowCluster::startWithSetting);
 		return Stream.concat(Stream.of(DynamicTest.dynamicTest("no lone node warns", () -> assertNoWarning(output))),

@@ -6,37 +6,29 @@ import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import com.ulisesbocchio.jasyptspringboot.annotation.EnableEncryptableProperties;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.SettingNames;
 import io.macula.gossip.contract.Warnings;
-import io.macula.gossip.test.AutoConfigureTestGossip;
+import io.macula.gossip.contract.settings.UserTest.InMemory;
+import io.macula.gossip.contract.settings.UserTest.OnLoopback;
+import io.macula.gossip.contract.settings.UserTest.Plain;
 import io.macula.gossip.test.EnableGossip;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.test.context.SpringBootContextLoader;
-import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationContextInitializer;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
-import org.springframework.core.env.MapPropertySource;
-import org.springframework.test.context.BootstrapUtils;
-import org.springframework.test.context.ContextConfiguration;
-import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.TestPropertySource;
-import org.springframework.test.context.support.TestPropertySourceUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -58,13 +50,9 @@ class UnsetVariableContractTests {
 
 	private static final String CACHE_NAMES = "macula.gossip.cache.names";
 
-	/**
-	 * The properties for the next application context that a test loads.
-	 */
-	private static String[] settings;
-
 	@ParameterizedTest
-	@ValueSource(classes = { Plain.class, InMemory.class, OnLoopback.class, InMemoryWithAutoStartup.class })
+	@ValueSource(classes = { Plain.class, InMemory.class, OnLoopback.class, InMemoryWithAutoStartup.class,
+			ImportedLoopback.class, InMemoryWithJasypt.class })
 	void propertyShouldKeepItsDefaultWhenItRefersToAnUnsetVariable(Class<?> test, CapturedOutput output)
 			throws Exception {
 		List<String> names = SettingNames.all()
@@ -73,7 +61,7 @@ class UnsetVariableContractTests {
 			// Also skip auto-startup, because the starter overrides it in tests.
 			.filter((name) -> !KEYS.contains(name) && !name.matches(".*(cache.names|metadata|auto-startup)"))
 			.toList();
-		load(test, names.stream().map((name) -> name + "=" + UNSET), (context) -> {
+		UserTest.load(test, names.stream().map((name) -> name + "=" + UNSET), (context) -> {
 			assertThat(context.getBean(GossipProperties.class)).usingRecursiveComparison()
 				.ignoringFields("secret", "autoStartup", "distribution.threads")
 				.isEqualTo(new GossipProperties());
@@ -89,7 +77,7 @@ class UnsetVariableContractTests {
 
 	@Test
 	void listPropertyShouldDropOnlyTheEntryThatRefersToAnUnsetVariable() throws Exception {
-		load(Plain.class, Stream.of("macula.gossip.peers[0]=" + UNSET, "macula.gossip.peers[1]=127.0.0.1"),
+		UserTest.load(Plain.class, Stream.of("macula.gossip.peers[0]=" + UNSET, "macula.gossip.peers[1]=127.0.0.1"),
 				(context) -> assertThat(context.getBean(GossipProperties.class).getPeers())
 					.containsExactly("127.0.0.1"));
 	}
@@ -97,7 +85,7 @@ class UnsetVariableContractTests {
 	@ParameterizedTest
 	@ValueSource(classes = { Plain.class, InMemory.class, OnLoopback.class })
 	void unsetVariableShouldStayAsLiteralTextInFreeTextProperties(Class<?> test) throws Exception {
-		load(test, Stream.concat(KEYS.stream(), Stream.of(CACHE_NAMES, "macula.gossip.metadata.zone"))
+		UserTest.load(test, Stream.concat(KEYS.stream(), Stream.of(CACHE_NAMES, "macula.gossip.metadata.zone"))
 			.map((name) -> name + "=" + UNSET), (context) -> {
 				assertThat(context.getBean(GossipProperties.class))
 					.extracting("secret", "acceptedSecrets", "distribution.cookie", "distribution.acceptedCookies")
@@ -110,20 +98,10 @@ class UnsetVariableContractTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "peers", "port", "leader.enabled" })
 	void unsetVariableShouldPreventStartUpWhenTheNodeUsesTheRealNetwork(String name) {
-		assertThatException()
-			.isThrownBy(() -> load(OnTheRealNetwork.class, Stream.of("macula.gossip." + name + "=" + UNSET),
-					(context) -> assertThat(context).as("the context must not start with an unresolved %s", name)
-						.isNull()))
+		assertThatException().isThrownBy(() -> UserTest.load(OnTheRealNetwork.class,
+				Stream.of("macula.gossip." + name + "=" + UNSET),
+				(context) -> assertThat(context).as("the context must not start with an unresolved %s", name).isNull()))
 			.withStackTraceContaining("PRODUCTION_VALUE");
-	}
-
-	@Test
-	void startingANodeManuallyShouldThrowIfAVariableIsUnset() throws Exception {
-		load(Plain.class,
-				Stream.of("macula.gossip.environment=" + UNSET, "macula.gossip.interfaces=127.0.0.1",
-						"macula.gossip.ttl=0"),
-				(context) -> assertThatException().isThrownBy(Cluster.service(context)::start)
-					.withMessageContainingAll("environment", "PRODUCTION_VALUE"));
 	}
 
 	/**
@@ -131,56 +109,50 @@ class UnsetVariableContractTests {
 	 * environment. The {@code discovery.health-group} property must resolve that
 	 * variable. Using such a variable in {@code leader.enabled} must make start-up fail.
 	 */
-	@Test
-	void variableFromAPlaceholderConfigurerShouldNotBeSilentlyIgnored() throws Exception {
-		load(WithALateVariable.class,
+	@ParameterizedTest
+	@ValueSource(classes = { WithALateVariable.class, WithALateVariableAndJasypt.class })
+	void variableFromAPlaceholderConfigurerShouldNotBeSilentlyIgnored(Class<?> test) throws Exception {
+		UserTest.load(test,
 				Stream.of("macula.gossip.discovery.health-group=${GROUP}",
 						"management.endpoint.health.group.serving.include=ping"),
 				(context) -> assertThat(context.getBean("gossipHealthGroupMonitor")).isInstanceOf(Lifecycle.class));
-		assertThatException()
-			.isThrownBy(() -> load(WithALateVariable.class, Stream.of("macula.gossip.leader.enabled=${LEADER}"),
-					(context) -> assertThat(context)
-						.as("start-up fails if leader.enabled uses a variable from a placeholder configurer")
-						.isNull()))
+		assertThatException().isThrownBy(() -> UserTest.load(test, Stream.of("macula.gossip.leader.enabled=${LEADER}"),
+				(context) -> assertThat(context)
+					.as("start-up fails if leader.enabled uses a variable from a placeholder configurer")
+					.isNull()))
 			.withStackTraceContaining("leader.enabled");
 	}
 
-	/**
-	 * Load the context of a test class as JUnit would, run the check on the context, and
-	 * then close the context.
-	 */
-	private static void load(Class<?> test, Stream<String> properties, Consumer<ApplicationContext> check)
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void advertisedLinkPortShouldBeIgnoredOnlyIfTheLinkPortRefersToAnUnsetVariable(boolean standalone)
 			throws Exception {
-		settings = properties.toArray(String[]::new);
-		MergedContextConfiguration configuration = BootstrapUtils.resolveTestContextBootstrapper(test)
-			.buildMergedContextConfiguration();
-		try (ConfigurableApplicationContext context = (ConfigurableApplicationContext) new SpringBootContextLoader()
-			.loadContext(configuration)) {
-			check.accept(context);
-		}
+		String mode = "macula.gossip.standalone=" + standalone;
+		String advertised = "macula.gossip.distribution.advertised-port=31001";
+		Consumer<ApplicationContext> check = (context) -> assertThat(Cluster.service(context).isRunning())
+			.isEqualTo(standalone);
+		UserTest.load(Plain.class, Stream.of(mode, advertised, "macula.gossip.distribution.port=" + UNSET), check);
+		assertThatException().isThrownBy(() -> UserTest.load(Plain.class, Stream.of(mode, advertised), check))
+			.withStackTraceContaining("Set macula.gossip.distribution.port");
 	}
 
-	@EnableAutoConfiguration
-	@EnableCaching
-	static class Application {
-
-	}
-
-	static class Settings implements ApplicationContextInitializer<ConfigurableApplicationContext> {
-
-		@Override
-		public void initialize(ConfigurableApplicationContext context) {
-			context.getEnvironment()
-				.getPropertySources()
-				.addFirst(new MapPropertySource("settings",
-						TestPropertySourceUtils.convertInlinedPropertiesToMap(settings)));
-		}
+	@EnableGossip
+	static class LoopbackSupport {
 
 	}
 
-	@SpringBootTest(classes = Application.class, properties = "spring.main.web-application-type=none")
-	@ContextConfiguration(initializers = Settings.class)
-	static class Plain {
+	@Import(LoopbackSupport.class)
+	static class ImportedLoopback extends Plain {
+
+	}
+
+	@EnableEncryptableProperties
+	static class InMemoryWithJasypt extends InMemoryWithAutoStartup {
+
+	}
+
+	@EnableEncryptableProperties
+	static class WithALateVariableAndJasypt extends WithALateVariable {
 
 	}
 
@@ -199,16 +171,6 @@ class UnsetVariableContractTests {
 
 	@Import(LateVariables.class)
 	static class WithALateVariable extends Plain {
-
-	}
-
-	@AutoConfigureTestGossip
-	static class InMemory extends Plain {
-
-	}
-
-	@EnableGossip
-	static class OnLoopback extends Plain {
 
 	}
 

@@ -1,0 +1,82 @@
+package io.macula.gossip.autoconfigure.binding;
+
+import io.macula.gossip.ConnectTo;
+import io.macula.gossip.ConnectionMode;
+import io.macula.gossip.Encryption;
+import io.macula.gossip.GossipPeerSource;
+import io.macula.gossip.LinkSettings;
+import io.macula.gossip.LinkTls;
+import io.macula.gossip.ListenOn;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.Protocol;
+import io.macula.gossip.net.ThisMachine;
+import io.macula.gossip.service.GossipClusterBuilder;
+import io.macula.gossip.service.config.GossipSettings;
+import io.macula.gossip.service.peers.FixedPeers;
+import io.macula.gossip.service.peers.PeerAddress;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether the loss of a setting may let a node reach more hosts, or reach them
+ * with less protection. It reads the node's final settings, because a test's customizer
+ * may have replaced the lost one.
+ */
+final class NodeExposure {
+
+	private NodeExposure() {
+	}
+
+	/**
+	 * Return whether the node may be more exposed than it would be with the setting.
+	 * @param setting the name below {@code macula.gossip}, possibly with an index
+	 */
+	static boolean growsWithout(String setting, GossipSettings node) {
+		return hasWiderDefault(setting.replaceFirst("\\[.*", ""), node) && !isConfinedToLoopback(node);
+	}
+
+	private static boolean hasWiderDefault(String setting, GossipSettings node) {
+		LinkSettings links = node.links();
+		return switch (setting) {
+			case "enabled", "standalone" -> true;
+			case "interfaces" -> node.interfaces().isEmpty();
+			// The peers decide which interface is chosen
+			case "peers" -> node.interfaces().isEmpty() && node.callbacks().peerSources().isEmpty();
+			case "addr" -> node.group().getAddress().getHostAddress().equals(node.protocol().defaultAddr());
+			case "port" -> node.group().getPort() == GossipClusterBuilder.DEFAULT_PORT;
+			case "protocol" -> node.protocol() == Protocol.MACULA;
+			case "ttl" -> node.ttl() == 1;
+			case "environment" -> node.environment() == null;
+			case "peer-exchange" -> node.peerExchange();
+			case "connection-mode" -> node.membership().mode() == ConnectionMode.DISTRIBUTION;
+			case "distribution.embedded-epmd" -> links.isEmbeddedEpmd();
+			case "distribution.epmd-port" -> links.getEpmdPort() == new LinkSettings().getEpmdPort();
+			case "distribution.connect-to" -> links.getConnectTo() == ConnectTo.PROVEN;
+			case "distribution.encryption" -> links.getEncryption() == Encryption.PREFERRED;
+			case "distribution.ssl.bundle" -> links.tls() == null;
+			case "distribution.ssl.verify-host" -> acceptsAnyHost(links.tls());
+			default -> false;
+		};
+	}
+
+	private static boolean acceptsAnyHost(@Nullable LinkTls tls) {
+		return tls != null && !tls.verifyHost();
+	}
+
+	private static boolean isConfinedToLoopback(GossipSettings node) {
+		return !node.interfaces().isEmpty() && node.interfaces().stream().allMatch(ThisMachine::isLoopback)
+				&& node.links().getListenOn() == ListenOn.CHOSEN
+				&& node.erlangNodes().stream().map(NodeName::host).allMatch(ThisMachine::isHost)
+				&& node.callbacks().peerSources().stream().allMatch(NodeExposure::listsOnlyThisMachine);
+	}
+
+	/**
+	 * An application's own source can return any host later.
+	 */
+	private static boolean listsOnlyThisMachine(GossipPeerSource source) {
+		return source instanceof FixedPeers fixed && fixed.peers()
+			.stream()
+			.map((peer) -> PeerAddress.parse(peer, GossipClusterBuilder.DEFAULT_PORT).host())
+			.allMatch(ThisMachine::isHost);
+	}
+
+}

@@ -1,0 +1,71 @@
+package io.macula.gossip.contract.settings;
+
+import java.util.stream.Stream;
+
+import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.contract.Warnings;
+import io.macula.gossip.contract.settings.UserTest.InMemory;
+import io.macula.gossip.contract.settings.UserTest.OnLoopback;
+import io.macula.gossip.service.GossipClusterBuilderCustomizer;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests the two annotations of the test starter with settings from production.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class TestNetworkContractTests {
+
+	@ParameterizedTest
+	@ValueSource(classes = { OpenInMemory.class, OpenOnLoopback.class })
+	void openClusterShouldCauseAWarningOnlyWithRealSockets(Class<?> test, CapturedOutput output) throws Exception {
+		UserTest.load(test, Stream.empty(),
+				(context) -> assertThat(Cluster.service(context).getStatus().open()).isTrue());
+		assertThat(Warnings.in(output)).filteredOn((line) -> line.contains("can join"))
+			.hasSize((test == OpenOnLoopback.class) ? 1 : 0);
+	}
+
+	@Test
+	void publishedLinkPortShouldBeIgnoredOnLoopback() throws Exception {
+		UserTest.load(OnLoopback.class,
+				Stream.of("macula.gossip.distribution.port=9100", "macula.gossip.distribution.advertised-port=31001"),
+				(context) -> assertThat(Cluster.health(context)).startsWith("UP"));
+	}
+
+	@Test
+	void erlangNodeOnThisMachineShouldStillBeDialledOnLoopback(CapturedOutput output) throws Exception {
+		UserTest.load(OnLoopback.class, Stream.of("macula.gossip.erlang-nodes=absent@127.0.0.1"),
+				(context) -> Awaitility.await()
+					.untilAsserted(() -> assertThat(output).contains("Cannot link with absent@127.0.0.1")));
+	}
+
+	static class NoSecret {
+
+		@Bean
+		GossipClusterBuilderCustomizer noSecret() {
+			return (builder) -> builder.secret(null);
+		}
+
+	}
+
+	@Import(NoSecret.class)
+	static class OpenInMemory extends InMemory {
+
+	}
+
+	@Import(NoSecret.class)
+	static class OpenOnLoopback extends OnLoopback {
+
+	}
+
+}
