@@ -77,7 +77,8 @@ final class HeldItems {
 	}
 
 	/**
-	 * Remove the open receipts of some audiences. The caller seals them.
+	 * Remove and return the receipts that still wait for recipients, for each audience
+	 * that matches. The caller must seal them, so that their futures can complete.
 	 */
 	List<Receipt> takeReceipts(Predicate<Audience> found) {
 		List<Receipt> taken = new ArrayList<>();

@@ -178,7 +178,8 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	}
 
 	/**
-	 * Return the managers that list no cache, although {@code *} may cover theirs.
+	 * Return the cache managers that have no cache yet, if {@code cache.names} is
+	 * {@code *}. The wildcard may cover the caches that they create later.
 	 * @return their bean names
 	 */
 	public List<String> emptyManagersUnderWildcard() {

@@ -193,7 +193,8 @@ record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPatt
 	}
 
 	/**
-	 * Return whether {@link #toKey()} can rebuild the key, which spares a search.
+	 * Return whether {@link #toKey()} can rebuild the original key. If not, the receiver
+	 * must compare this pattern with each key in its cache.
 	 */
 	boolean isComplete() {
 		return !SEARCHED.contains(this.kind) && this.parts.stream().allMatch(KeyPattern::isComplete);

@@ -46,7 +46,7 @@ public class JacksonMessageConverter implements GossipMessageConverter, TreeConv
 
 	@SuppressWarnings("this-escape") // The suppliers run only after construction
 	public JacksonMessageConverter(JsonMapper mapper) {
-		// An application that sends no JSON need not build them
+		// Build the mappers on first use, because many applications send no JSON
 		this.mapper = SingletonSupplier.of(() -> JsonReader.keepingOffsets(mapper)
 			// Default typing would let a message choose which classes to instantiate
 			.deactivateDefaultTyping()

@@ -55,7 +55,8 @@ final class Candidate {
 	private @Nullable Object upSince;
 
 	/**
-	 * The election whose leadership has been published as granted.
+	 * The election for which the last granted event was published, or {@code null} before
+	 * the first and after a revoked event.
 	 */
 	private @Nullable Election granted;
 

@@ -424,7 +424,8 @@ final class Election {
 	}
 
 	/**
-	 * A peer confirmed a call with its own claim.
+	 * Record the response to a call. It confirms that the peer has the claim that this
+	 * node sent, and carries the peer's own claim.
 	 */
 	void confirmed(Call call, Claim claim) {
 		call.peer().calling = false;

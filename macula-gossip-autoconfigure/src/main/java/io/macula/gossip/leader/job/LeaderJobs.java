@@ -32,7 +32,8 @@ public final class LeaderJobs {
 	private final BiConsumer<FirstRun, Runnable> executor;
 
 	/**
-	 * The skipped first runs, in the order in which Spring made the calls.
+	 * The first call of each job that was skipped here, in the order of Spring's calls.
+	 * This instance may have to catch up on them when it leads.
 	 */
 	private final Map<Job, SkippedCall> owed = new LinkedHashMap<>();
 

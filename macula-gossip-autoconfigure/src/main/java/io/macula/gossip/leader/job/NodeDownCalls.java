@@ -45,8 +45,9 @@ final class NodeDownCalls {
 	}
 
 	/**
-	 * Hold a call, if this instance may come to lead.
-	 * @param run makes the call, and ends the job that has been begun for it
+	 * Queue a listener's call until it is known whether this instance or another leads.
+	 * The call is skipped if this instance cannot become the leader.
+	 * @param run calls the listener, and must then end the job, which this class begins
 	 */
 	void hold(String job, NodeDown down, Runnable run) {
 		CompletableFuture<Boolean> otherLeader = this.gate.get().awaitOtherLeader();

@@ -37,7 +37,9 @@ public final class RunningJobs {
 	/** The runs of reactive methods, which have no thread. */
 	private final Set<Run> subscriptions = new HashSet<>();
 
-	/** The jobs that a warning about the shutdown has named. */
+	/**
+	 * The jobs already logged as interrupted or unfinished, to avoid a second warning.
+	 */
 	private final Set<String> reported = new HashSet<>();
 
 	private @Nullable Long destroyingSince;

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectTimes {
 
 	/**
-	 * Maximum number of attempts that are timed at once; further ones proceed unmeasured.
-	 * There is at most one per tracked node, unless an outcome is never reported.
+	 * Maximum number of connection attempts whose start time is kept. Further attempts
+	 * are not timed. Each node has at most one entry, so the limit normally matters only
+	 * if attempts end without reporting their outcome.
 	 */
 	private static final int MAX_PENDING = 10_000;
 

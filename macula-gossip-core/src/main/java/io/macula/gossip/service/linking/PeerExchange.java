@@ -32,14 +32,18 @@ import io.macula.gossip.service.peers.MemberAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges the addresses of members with linked JVM nodes. A node gets a
- * {@link PeerSummary} when it comes up, and requests the list only if its own members
- * differ. So a newcomer finds the others by itself. All get a summary if it does not, or
- * if a member without multicast is lost. Otherwise a change goes only to the nodes that
- * hold this node's list, and to its successors by name, which help it to find a member
- * that it has lost. Nodes of releases without summaries always get the list. An address
- * is only a place to announce to: {@link DialRule} still decides what is dialled.
- * Thread-safe.
+ * Exchanges the addresses of members with linked JVM nodes. This node sends a
+ * {@link PeerSummary} of its members, and the receiver requests the full list only if its
+ * own members differ. A summary goes to:
+ * <ul>
+ * <li>a node that has just come up, so that it finds the others</li>
+ * <li>all nodes, if a new node does not find the others, or a member without multicast is
+ * lost</li>
+ * <li>after any other change, the nodes that hold this node's list, and the next nodes by
+ * name, which help this node to find a lost member</li>
+ * </ul>
+ * Nodes of releases without summaries always get the list. A received address is used
+ * only for announcements: {@link DialRule} still decides what is dialled. Thread-safe.
  */
 final class PeerExchange {
 

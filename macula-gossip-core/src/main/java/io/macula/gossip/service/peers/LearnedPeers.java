@@ -212,7 +212,8 @@ public final class LearnedPeers {
 		private MemberAddress member;
 
 		/**
-		 * When it was last connected or reported.
+		 * When this node was last linked with the peer, or another node last listed it,
+		 * in nanoseconds. The time until the peer is forgotten counts from here.
 		 */
 		private long neededAt;
 

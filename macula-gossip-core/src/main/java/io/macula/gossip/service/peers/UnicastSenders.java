@@ -126,7 +126,8 @@ final class UnicastSenders {
 		private long reachableUntil;
 
 		/**
-		 * Until when the node knows that this node receives what is sent to this host.
+		 * When this node's last answer to the sender expires, in nanoseconds. Until then,
+		 * the sender knows that its announcements to this host reach this node.
 		 */
 		private long acknowledgedUntil;
 
