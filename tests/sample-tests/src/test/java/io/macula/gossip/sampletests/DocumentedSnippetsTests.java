@@ -79,6 +79,7 @@ class DocumentedSnippetsTests {
 			import org.springframework.jms.config.JmsListenerEndpointRegistry;
 			import org.springframework.jms.listener.DefaultMessageListenerContainer;
 			import org.springframework.messaging.simp.SimpMessagingTemplate;
+			import org.springframework.scheduling.TaskScheduler;
 			import org.springframework.scheduling.annotation.*;
 			import org.springframework.scheduling.concurrent.*;
 			import org.springframework.boot.security.autoconfigure.actuate.web.servlet.EndpointRequest;

@@ -21,18 +21,22 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
+import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests the settings that {@code shutdown.md} recommends for long jobs. With these
  * settings, a job finishes before its instance stops, even if the job outlasts the
- * starter's own shutdown timeout.
+ * starter's own shutdown timeout. The lifecycle bean that the job uses keeps running
+ * until then.
  */
 @Tag("slow")
 @Tag("gate")
@@ -45,12 +49,6 @@ class LongJobRecipeContractTests {
 	 * starter itself waits for a job.
 	 */
 	private static final Duration REMAINING_WORK = Duration.ofSeconds(25);
-
-	/**
-	 * Whether Spring Boot interrupts jobs on virtual threads despite the documented
-	 * settings. Versions before 3.5.5 do.
-	 */
-	private static final boolean INTERRUPTS_VIRTUAL_THREADS = SpringBootVersion.getVersion().matches("3\\.5\\.[0-4]");
 
 	private final List<Row> rows = new ArrayList<>();
 
@@ -65,18 +63,17 @@ class LongJobRecipeContractTests {
 	 */
 	@TestFactory
 	Stream<DynamicTest> withTheDocumentedSettingsALongJobShouldFinishBeforeShutdown() throws IOException {
-		List<String> recipe = readRecipe();
-		for (Class<?> job : List.of(CronJob.class, FixedRateJob.class, FixedDelayJob.class)) {
-			start(job, Scheduler.ONE_THREAD, recipe);
-			start(job, Scheduler.ONE_THREAD, recipe.subList(0, 1));
-			start(job, Scheduler.VIRTUAL_THREADS, recipe);
+		String page = Files.readString(Project.ROOT.resolve("docs/shutdown.md"));
+		for (Class<?> job : List.of(CronJob.class, FixedRateJob.class, FixedDelayJob.class, PlainCronJob.class,
+				PlainFixedRateJob.class, PlainFixedDelayJob.class)) {
+			start(job, Scheduler.ONE_THREAD, page);
+			start(job, Scheduler.VIRTUAL_THREADS, page);
 		}
 		this.rows.forEach(Row::stop);
 		return this.rows.stream().map((row) -> DynamicTest.dynamicTest(row.name(), row::check));
 	}
 
-	private static List<String> readRecipe() throws IOException {
-		String page = Files.readString(Project.ROOT.resolve("docs/shutdown.md"));
+	private static List<String> readRecipe(String page) {
 		return page.substring(page.lastIndexOf("```properties"))
 			.lines()
 			.skip(1)
@@ -84,7 +81,8 @@ class LongJobRecipeContractTests {
 			.toList();
 	}
 
-	private void start(Class<?> job, Scheduler scheduler, List<String> recipe) {
+	private void start(Class<?> job, Scheduler scheduler, String page) {
+		List<String> recipe = readRecipe(page);
 		List<String> properties = new ArrayList<>(recipe);
 		properties.add(scheduler.property);
 		if (recipe.stream().noneMatch((line) -> line.startsWith(PHASE_TIMEOUT))) {
@@ -95,17 +93,21 @@ class LongJobRecipeContractTests {
 		Cluster cluster = Cluster.onLoopback();
 		Work work = new Work();
 		ConfigurableApplicationContext context = cluster.startCandidate(job, (beans) -> {
-			scheduler.register(beans);
+			if (scheduler == Scheduler.VIRTUAL_THREADS && page.contains("\nTaskScheduler taskScheduler() {")) {
+				beans.registerBean(SchedulerBean.class);
+			}
+			else {
+				scheduler.register(beans);
+			}
+			beans.registerBean(ConnectionFactory.class, () -> work.connections);
 			beans.registerBean(Work.class, () -> work);
 		}, properties.toArray(String[]::new));
-		this.rows
-			.add(new Row("%s on %s with %d of the settings".formatted(job.getSimpleName(), scheduler, recipe.size()),
-					cluster, context, work, scheduler != Scheduler.VIRTUAL_THREADS || !INTERRUPTS_VIRTUAL_THREADS));
+		this.rows.add(new Row(job.getSimpleName() + " on " + scheduler, cluster, context, work));
+		assertThat(context.getBeanDefinitionNames()).contains("applicationTaskExecutor");
 		Awaitility.await().untilTrue(work.begun);
 	}
 
-	private record Row(String name, Cluster cluster, ConfigurableApplicationContext context, Work work,
-			boolean covered) {
+	private record Row(String name, Cluster cluster, ConfigurableApplicationContext context, Work work) {
 
 		void stop() {
 			CompletableFuture.delayedExecutor(REMAINING_WORK.toSeconds(), TimeUnit.SECONDS)
@@ -119,7 +121,7 @@ class LongJobRecipeContractTests {
 		void check() {
 			assertThat(this.work.outcome).as("how the job ended during shutdown in scenario '%s'", this.name)
 				.succeedsWithin(Duration.ofMinutes(1))
-				.isEqualTo(this.covered ? "finished" : "interrupted");
+				.isEqualTo("finished");
 		}
 
 	}
@@ -128,6 +130,8 @@ class LongJobRecipeContractTests {
 	 * The body of a job. Its first run blocks until the test releases it.
 	 */
 	static class Work {
+
+		final ConnectionFactory connections = new ConnectionFactory();
 
 		final AtomicBoolean begun = new AtomicBoolean();
 
@@ -139,12 +143,55 @@ class LongJobRecipeContractTests {
 			try {
 				if (this.begun.compareAndSet(false, true)) {
 					this.end.await();
-					this.outcome.complete("finished");
+					this.outcome.complete(this.connections.isRunning() ? "finished" : "lost its connection");
 				}
 			}
 			catch (InterruptedException ex) {
 				this.outcome.complete("interrupted");
 			}
+		}
+
+	}
+
+	/**
+	 * A lifecycle bean that stops in phase 0, as Lettuce's connection factory does.
+	 */
+	static class ConnectionFactory implements SmartLifecycle {
+
+		private volatile boolean running;
+
+		@Override
+		public void start() {
+			this.running = true;
+		}
+
+		@Override
+		public void stop() {
+			this.running = false;
+		}
+
+		@Override
+		public boolean isRunning() {
+			return this.running;
+		}
+
+		@Override
+		public int getPhase() {
+			return 0;
+		}
+
+	}
+
+	/**
+	 * The bean that {@code shutdown.md} shows for virtual threads.
+	 */
+	static class SchedulerBean {
+
+		@Bean
+		TaskScheduler taskScheduler() {
+			ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
+			scheduler.setPoolSize(4);
+			return scheduler;
 		}
 
 	}
@@ -181,6 +228,33 @@ class LongJobRecipeContractTests {
 	static class FixedDelayJob extends Application {
 
 		@LeaderOnly
+		@Scheduled(fixedDelay = 1000)
+		void run() {
+			this.work.perform();
+		}
+
+	}
+
+	static class PlainCronJob extends Application {
+
+		@Scheduled(cron = "* * * * * *")
+		void run() {
+			this.work.perform();
+		}
+
+	}
+
+	static class PlainFixedRateJob extends Application {
+
+		@Scheduled(fixedRate = 1000)
+		void run() {
+			this.work.perform();
+		}
+
+	}
+
+	static class PlainFixedDelayJob extends Application {
+
 		@Scheduled(fixedDelay = 1000)
 		void run() {
 			this.work.perform();

@@ -125,7 +125,7 @@ class SlowStopContractTests {
 	void workerLoopShownInTheManualShouldNeitherBlockOtherJobsNorDelayShutdown(Scheduler scheduler, boolean standalone,
 			CapturedOutput output) throws IOException {
 		assertThat(Files.readString(Project.ROOT.resolve("docs/shutdown.md")))
-			.contains("for (int i = 0; i < 100 && this.leadership.isLeader(); i++) {", "this.queue.poll();");
+			.contains("for (int i = 0; i < 100 && this.leadership.isLeader(); i++) {", "this.outbox.oldest();");
 		Consumer<GenericApplicationContext> beans = (context) -> {
 			scheduler.register(context);
 			context.registerBean(Work.class, () -> this.work);
@@ -280,7 +280,7 @@ class SlowStopContractTests {
 	}
 
 	/**
-	 * The worker loop from {@code shutdown.md}, simulating a queue that is never empty.
+	 * The worker loop from {@code shutdown.md}, simulating an outbox that is never empty.
 	 */
 	static class BatchWorker extends Application {
 
