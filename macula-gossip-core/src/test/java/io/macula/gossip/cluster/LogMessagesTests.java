@@ -27,7 +27,7 @@ class LogMessagesTests {
 	}
 
 	@Test
-	void startAndStopLogsShouldContainNoErlangJargonOrFalseNodeDownMessages(CapturedOutput output) {
+	void startAndStopLogsShouldExplainEpmdAndMentionNoCookieOrDownNode(CapturedOutput output) {
 		GossipClusterService first = node("a", "hush");
 		GossipClusterService second = node("b", "hush");
 		this.cluster.startAndAwaitFullMesh();

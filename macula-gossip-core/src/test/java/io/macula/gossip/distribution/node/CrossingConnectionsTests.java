@@ -125,6 +125,9 @@ class CrossingConnectionsTests {
 				this.fromLesser.back().open();
 				fromGreater.back().open();
 				assertThat(this.greater.next()).isEqualTo("up a@127.0.0.1 visible");
+				// Erlang's connection has ended, so the ping can only use Java's
+				this.fromLesser.there().awaitEnd();
+				this.fromLesser.close();
 				assertThat(beam.eval("net_adm:ping('m@127.0.0.1')")).isEqualTo("pong");
 				assertThat(this.greater.node().probe(LESSER)).isTrue();
 				assertThat(this.greater.next()).isEqualTo("alive a@127.0.0.1");
