@@ -28,6 +28,9 @@ record Handover(Election election, long since, CompletableFuture<?> revoked) {
 	 * @return whether the handover has ended
 	 */
 	boolean tryEnd(Candidate.Listeners events, JobState jobs, Log logger, long now) {
+		if (now - this.since >= TIMEOUT.toNanos()) {
+			logger.debug("The handover has reached its timeout");
+		}
 		if (this.revoked.isDone() && this.election.jobs().allReadJobReports()) {
 			this.election.released();
 		}

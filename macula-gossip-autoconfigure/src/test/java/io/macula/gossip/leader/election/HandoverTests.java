@@ -6,11 +6,15 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.testing.HandoverLog;
+import org.apache.commons.logging.Log;
 import org.apache.commons.logging.impl.NoOpLog;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
 
 class HandoverTests {
@@ -37,6 +41,14 @@ class HandoverTests {
 		jobs.end("export");
 		assertThat(handover.tryEnd(events, jobs, new NoOpLog(), 2)).isTrue();
 		assertThat(election.claim().leading()).isFalse();
+	}
+
+	@Test
+	void timeoutShouldBeLoggedEvenIfNoListenerIsRunning() {
+		Log logger = mock();
+		Handover handover = new Handover(mock(), 0, new CompletableFuture<>());
+		assertThat(handover.tryEnd(mock(), new JobState(), logger, Handover.TIMEOUT.toNanos())).isTrue();
+		then(logger).should().debug(HandoverLog.TIMED_OUT);
 	}
 
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
+import io.macula.gossip.testing.HandoverLog;
 import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.Unix;
 import org.awaitility.Awaitility;
@@ -67,6 +68,7 @@ class RollingUpgradeIntegrationTests {
 		this.running.remove(leader);
 		leader.terminate();
 		start(build);
+		HandoverLog.assertReleased(leader.log());
 	}
 
 	private void start(Build build) throws Exception {
@@ -74,7 +76,7 @@ class RollingUpgradeIntegrationTests {
 		// the other nodes do not mark the leader down.
 		Node node = Node.of(build, this.cluster, "--spring.application.name=sample",
 				"--macula.gossip.leader.enabled=true", "--macula.gossip.failure-detection.probe-timeout=30s",
-				"--job.cron=* * * * * *");
+				"--" + HandoverLog.DEBUG, "--job.cron=* * * * * *");
 		this.started.add(node);
 		this.running.add(node);
 		node.awaitStart();

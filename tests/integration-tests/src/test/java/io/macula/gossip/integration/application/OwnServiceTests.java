@@ -14,16 +14,20 @@ import io.macula.gossip.event.PublishResult;
 import io.macula.gossip.integration.fixture.Cluster;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.service.GossipClusterBuilder;
+import io.macula.gossip.testing.HandoverLog;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.AdditionalAnswers;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
@@ -40,6 +44,7 @@ import static org.mockito.Mockito.mock;
  * {@link GossipClusterService} bean.
  */
 @Tag("slow")
+@ExtendWith(OutputCaptureExtension.class)
 class OwnServiceTests {
 
 	private static final String CACHES = "macula.gossip.cache.names=prices";
@@ -78,14 +83,16 @@ class OwnServiceTests {
 	}
 
 	@Test
-	void instancesShouldAgreeOnTheLeaderEvenIfACustomServiceMutatesItsNodeList() {
+	void instancesShouldAgreeOnTheLeaderEvenIfACustomServiceMutatesItsNodeList(CapturedOutput output) {
 		String leader = "macula.gossip.leader.enabled=true";
-		ApplicationContext own = this.cluster.start("orders", WithOneList.class, leader);
+		ApplicationContext own = this.cluster.start("orders", WithOneList.class, leader, HandoverLog.DEBUG);
 		Awaitility.await().until(own.getBean(Leadership.class)::isLeader);
-		Leadership other = this.cluster.start("orders", Listening.class, leader).getBean(Leadership.class);
+		Leadership other = this.cluster.start("orders", Listening.class, leader, HandoverLog.DEBUG)
+			.getBean(Leadership.class);
 		Awaitility.await().until(() -> other.getLeader().equals(Optional.of(Cluster.name(own))));
 		own.getBean(Leadership.class).yield();
 		Awaitility.await().until(other::isLeader);
+		HandoverLog.assertReleased(output);
 	}
 
 	@ClusterEvent("started")

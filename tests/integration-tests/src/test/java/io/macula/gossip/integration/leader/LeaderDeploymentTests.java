@@ -13,16 +13,20 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.macula.gossip.integration.fixture.Cluster;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.testing.HandoverLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -40,6 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for how often {@code @LeaderOnly} jobs run while instances are replaced.
  */
+@ExtendWith(OutputCaptureExtension.class)
 class LeaderDeploymentTests {
 
 	private static final List<String> runs = new CopyOnWriteArrayList<>();
@@ -55,9 +60,10 @@ class LeaderDeploymentTests {
 	}
 
 	@AfterEach
-	void close() {
+	void close(CapturedOutput output) {
 		mayEnd.release(1000);
 		this.cluster.close();
+		HandoverLog.assertNoTimeout(output);
 	}
 
 	@Test
@@ -164,7 +170,7 @@ class LeaderDeploymentTests {
 
 	private ConfigurableApplicationContext start(Class<?> source, String label, String... properties) {
 		List<String> all = new ArrayList<>(List.of(properties));
-		all.addAll(List.of("macula.gossip.leader.enabled=true", "label=" + label));
+		all.addAll(List.of("macula.gossip.leader.enabled=true", HandoverLog.DEBUG, "label=" + label));
 		return this.cluster.start("orders", source, all.toArray(String[]::new));
 	}
 

@@ -14,6 +14,7 @@ import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
 import io.macula.gossip.leader.job.AdviceOrderPostProcessor;
 import io.macula.gossip.leader.job.LeaderOnlyPostProcessor;
+import io.macula.gossip.testing.HandoverLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -69,9 +70,10 @@ class LeaderRuleTests {
 	}
 
 	@AfterEach
-	void close() {
+	void close(CapturedOutput output) {
 		release.complete(null);
 		this.cluster.close();
+		HandoverLog.assertNoTimeout(output);
 	}
 
 	@Test
@@ -204,12 +206,11 @@ class LeaderRuleTests {
 	}
 
 	private ConfigurableApplicationContext launch(Class<?> source, String label, String... properties) {
-		return this.cluster.start("orders", source,
-				Stream
-					.concat(Stream.of(properties),
-							Stream.of("macula.gossip.leader.enabled=true", "macula.gossip.interval=700ms",
-									"macula.gossip.failure-detection.probe-timeout=10s", "label=" + label))
-					.toArray(String[]::new));
+		return this.cluster.start("orders", source, Stream
+			.concat(Stream.of(properties),
+					Stream.of("macula.gossip.leader.enabled=true", "macula.gossip.interval=700ms",
+							"macula.gossip.failure-detection.probe-timeout=10s", HandoverLog.DEBUG, "label=" + label))
+			.toArray(String[]::new));
 	}
 
 	private static double count(ApplicationContext context, String meter) {

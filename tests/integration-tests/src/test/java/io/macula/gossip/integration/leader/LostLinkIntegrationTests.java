@@ -8,6 +8,7 @@ import java.util.Set;
 
 import io.macula.gossip.integration.fixture.Cluster;
 import io.macula.gossip.integration.fixture.Instance;
+import io.macula.gossip.testing.HandoverLog;
 import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
@@ -36,7 +37,7 @@ class LostLinkIntegrationTests {
 
 	private static final String GRANTED = "is now the leader";
 
-	private static final String DEBUG = "logging.level.io.macula.gossip.leader.Leadership=debug";
+	private static final String DEBUG = HandoverLog.DEBUG;
 
 	private static final int ROUNDS = Integer.getInteger("gossip.test.rounds", 3);
 
@@ -167,6 +168,7 @@ class LostLinkIntegrationTests {
 			hosts.add(host, this.cluster.launch(this.lan, host + 1, settings));
 			hosts.get(host).awaitAnswer("leader", successor.name());
 			assertThat(successor.log()).containsOnlyOnce(GRANTED).doesNotContain("no longer the leader");
+			HandoverLog.assertReleased(leader.log());
 		}
 	}
 
