@@ -4,7 +4,7 @@ body:
   - type: markdown
     attributes:
       value: |
-        **Do not paste your secret or cookie.** Remove `macula.gossip.secret`, `accepted-secrets`, `distribution.cookie` and `distribution.accepted-cookies` from any configuration, command line or environment that you quote.
+        **Do not paste your secret or cookie.** Remove `macula.gossip.secret`, `accepted-secrets`, `distribution.cookie` and `distribution.accepted-cookies` from any configuration, command line or environment that you quote. Also remove the variables `MACULA_GOSSIP_SECRET`, `MACULA_GOSSIP_DISTRIBUTION_COOKIE`, `MACULA_COOKIE`, `RELEASE_COOKIE` and `ERLANG_COOKIE`.
 
         `docs/troubleshooting.md` explains the common log lines. For a vulnerability, see `SECURITY.md`.
   - type: textarea
