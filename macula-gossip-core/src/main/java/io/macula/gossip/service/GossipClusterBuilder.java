@@ -19,6 +19,7 @@ import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.Protocol;
+import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ public final class GossipClusterBuilder {
 	 * @deprecated leave the setting unset to use its default
 	 */
 	@Deprecated(since = "0.1.0")
-	public static final int DEFAULT_PORT = GossipOptions.DEFAULT_PORT;
+	public static final int DEFAULT_PORT = GossipSettings.DEFAULT_PORT;
 
 	/**
 	 * Default time between announcements.

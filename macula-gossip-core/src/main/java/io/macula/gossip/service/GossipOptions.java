@@ -43,8 +43,6 @@ import org.springframework.scheduling.TaskScheduler;
  */
 final class GossipOptions {
 
-	static final int DEFAULT_PORT = 45892;
-
 	static final Duration DEFAULT_INTERVAL = Duration.ofMillis(1500);
 
 	static final int DEFAULT_MAX_NODES = 4096;
@@ -69,7 +67,7 @@ final class GossipOptions {
 
 	@Nullable String addr;
 
-	int port = DEFAULT_PORT;
+	int port = GossipSettings.DEFAULT_PORT;
 
 	Duration interval = DEFAULT_INTERVAL;
 

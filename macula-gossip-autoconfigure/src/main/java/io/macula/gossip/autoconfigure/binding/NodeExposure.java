@@ -10,7 +10,6 @@ import io.macula.gossip.ListenOn;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.net.ThisMachine;
-import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.peers.FixedPeers;
 import io.macula.gossip.service.peers.PeerAddress;
@@ -42,7 +41,7 @@ final class NodeExposure {
 			// The peers decide which interface is chosen
 			case "peers" -> node.interfaces().isEmpty() && node.callbacks().peerSources().isEmpty();
 			case "addr" -> node.group().getAddress().getHostAddress().equals(node.protocol().defaultAddr());
-			case "port" -> node.group().getPort() == GossipClusterBuilder.DEFAULT_PORT;
+			case "port" -> node.group().getPort() == GossipSettings.DEFAULT_PORT;
 			case "protocol" -> node.protocol() == Protocol.MACULA;
 			case "ttl" -> node.ttl() == 1;
 			case "environment" -> node.environment() == null;
@@ -75,7 +74,7 @@ final class NodeExposure {
 	private static boolean listsOnlyThisMachine(GossipPeerSource source) {
 		return source instanceof FixedPeers fixed && fixed.peers()
 			.stream()
-			.map((peer) -> PeerAddress.parse(peer, GossipClusterBuilder.DEFAULT_PORT).host())
+			.map((peer) -> PeerAddress.parse(peer, GossipSettings.DEFAULT_PORT).host())
 			.allMatch(ThisMachine::isHost);
 	}
 

@@ -25,6 +25,9 @@ public record GossipSettings(String cluster, boolean autoStartup, @Nullable Node
 		@Nullable CookieChoice cookies, boolean ready, boolean trustOpenCluster, boolean phoenix,
 		Collaborators collaborators, Callbacks callbacks) {
 
+	/** The UDP port of a node that sets none. */
+	public static final int DEFAULT_PORT = 45892;
+
 	public GossipSettings {
 		links = new LinkSettings(links);
 	}

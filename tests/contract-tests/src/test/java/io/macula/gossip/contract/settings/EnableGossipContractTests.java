@@ -19,7 +19,6 @@ import io.macula.gossip.beam.ErlangRpc;
 import io.macula.gossip.beam.PhoenixPubSub;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.settings.UserTest.OnLoopback;
-import io.macula.gossip.test.EnableGossip;
 import io.macula.gossip.testing.ApplicationProcess;
 import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Lan;
