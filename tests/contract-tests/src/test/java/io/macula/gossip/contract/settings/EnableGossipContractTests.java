@@ -18,7 +18,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.beam.ErlangRpc;
 import io.macula.gossip.beam.PhoenixPubSub;
 import io.macula.gossip.contract.Cluster;
-import io.macula.gossip.contract.settings.UserTest.OnLoopback;
+import io.macula.gossip.contract.settings.TestContexts.OnLoopback;
 import io.macula.gossip.testing.ApplicationProcess;
 import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Lan;
@@ -80,7 +80,8 @@ class EnableGossipContractTests {
 			assertThat(this.lan.run("exec", 1, "nft", "reset counter inet test sent"))
 				.as("packets to other hosts with %s", row)
 				.contains("packets 0 ");
-			assertThat(outcome).as(row).isEqualTo("peers=[] rpc=1 phoenix=" + (row.contains("pubsub") ? 1 : 0));
+			assertThat(outcome).as(row)
+				.isEqualTo("peers=[] rpc=1 phoenix=" + (row.matches(".*(pubsub|standalone).*") ? 1 : 0));
 		}));
 	}
 
@@ -126,7 +127,7 @@ class EnableGossipContractTests {
 		private static String load(String properties) {
 			AtomicReference<String> outcome = new AtomicReference<>();
 			try {
-				UserTest.load(OnLoopback.class, Stream.of(properties.split(" ")),
+				TestContexts.load(OnLoopback.class, Stream.of(properties.split(" ")),
 						(context) -> outcome.set(observe(context)));
 				return outcome.get();
 			}

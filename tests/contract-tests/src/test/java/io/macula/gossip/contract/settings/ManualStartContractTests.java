@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 import com.ulisesbocchio.jasyptspringboot.annotation.EnableEncryptableProperties;
 import io.macula.gossip.contract.Cluster;
-import io.macula.gossip.contract.settings.UserTest.Plain;
+import io.macula.gossip.contract.settings.TestContexts.Plain;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import io.macula.gossip.testing.Loopback;
 import org.junit.jupiter.api.Test;
@@ -77,14 +77,14 @@ class ManualStartContractTests {
 	}
 
 	private static void assertStarts(Class<?> test, String... settings) throws Exception {
-		UserTest.load(test, onLoopback(Stream.of(settings)), (context) -> {
+		TestContexts.load(test, onLoopback(Stream.of(settings)), (context) -> {
 			Cluster.service(context).start();
 			assertThat(Cluster.service(context).isRunning()).isTrue();
 		});
 	}
 
 	private static void assertRefused(Class<?> test, String unset, String... settings) throws Exception {
-		UserTest.load(test, onLoopback(Stream.concat(Stream.of(settings), Stream.of(unset + UNSET))),
+		TestContexts.load(test, onLoopback(Stream.concat(Stream.of(settings), Stream.of(unset + UNSET))),
 				(context) -> assertThatException().isThrownBy(Cluster.service(context)::start)
 					.withMessageContainingAll(unset, "PRODUCTION_VALUE"));
 	}

@@ -4,8 +4,8 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.Warnings;
-import io.macula.gossip.contract.settings.UserTest.InMemory;
-import io.macula.gossip.contract.settings.UserTest.OnLoopback;
+import io.macula.gossip.contract.settings.TestContexts.InMemory;
+import io.macula.gossip.contract.settings.TestContexts.OnLoopback;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class TestNetworkContractTests {
 	@ParameterizedTest
 	@ValueSource(classes = { OpenInMemory.class, OpenOnLoopback.class })
 	void openClusterShouldCauseAWarningOnlyWithRealSockets(Class<?> test, CapturedOutput output) throws Exception {
-		UserTest.load(test, Stream.empty(),
+		TestContexts.load(test, Stream.empty(),
 				(context) -> assertThat(Cluster.service(context).getStatus().open()).isTrue());
 		assertThat(Warnings.in(output)).filteredOn((line) -> line.contains("can join"))
 			.hasSize((test == OpenOnLoopback.class) ? 1 : 0);
@@ -37,14 +37,14 @@ class TestNetworkContractTests {
 
 	@Test
 	void publishedLinkPortShouldBeIgnoredOnLoopback() throws Exception {
-		UserTest.load(OnLoopback.class,
+		TestContexts.load(OnLoopback.class,
 				Stream.of("macula.gossip.distribution.port=9100", "macula.gossip.distribution.advertised-port=31001"),
 				(context) -> assertThat(Cluster.health(context)).startsWith("UP"));
 	}
 
 	@Test
 	void erlangNodeOnThisMachineShouldStillBeDialledOnLoopback(CapturedOutput output) throws Exception {
-		UserTest.load(OnLoopback.class, Stream.of("macula.gossip.erlang-nodes=absent@127.0.0.1"),
+		TestContexts.load(OnLoopback.class, Stream.of("macula.gossip.erlang-nodes=absent@127.0.0.1"),
 				(context) -> Awaitility.await()
 					.untilAsserted(() -> assertThat(output).contains("Cannot link with absent@127.0.0.1")));
 	}

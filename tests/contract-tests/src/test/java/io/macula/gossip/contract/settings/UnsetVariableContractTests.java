@@ -12,9 +12,9 @@ import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.SettingNames;
 import io.macula.gossip.contract.Warnings;
-import io.macula.gossip.contract.settings.UserTest.InMemory;
-import io.macula.gossip.contract.settings.UserTest.OnLoopback;
-import io.macula.gossip.contract.settings.UserTest.Plain;
+import io.macula.gossip.contract.settings.TestContexts.InMemory;
+import io.macula.gossip.contract.settings.TestContexts.OnLoopback;
+import io.macula.gossip.contract.settings.TestContexts.Plain;
 import io.macula.gossip.test.EnableGossip;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -61,7 +61,7 @@ class UnsetVariableContractTests {
 			// Also skip auto-startup, because the starter overrides it in tests.
 			.filter((name) -> !KEYS.contains(name) && !name.matches(".*(cache.names|metadata|auto-startup)"))
 			.toList();
-		UserTest.load(test, names.stream().map((name) -> name + "=" + UNSET), (context) -> {
+		TestContexts.load(test, names.stream().map((name) -> name + "=" + UNSET), (context) -> {
 			assertThat(context.getBean(GossipProperties.class)).usingRecursiveComparison()
 				.ignoringFields("secret", "autoStartup", "distribution.threads")
 				.isEqualTo(new GossipProperties());
@@ -77,7 +77,7 @@ class UnsetVariableContractTests {
 
 	@Test
 	void listPropertyShouldDropOnlyTheEntryThatRefersToAnUnsetVariable() throws Exception {
-		UserTest.load(Plain.class, Stream.of("macula.gossip.peers[0]=" + UNSET, "macula.gossip.peers[1]=127.0.0.1"),
+		TestContexts.load(Plain.class, Stream.of("macula.gossip.peers[0]=" + UNSET, "macula.gossip.peers[1]=127.0.0.1"),
 				(context) -> assertThat(context.getBean(GossipProperties.class).getPeers())
 					.containsExactly("127.0.0.1"));
 	}
@@ -85,7 +85,7 @@ class UnsetVariableContractTests {
 	@ParameterizedTest
 	@ValueSource(classes = { Plain.class, InMemory.class, OnLoopback.class })
 	void unsetVariableShouldStayAsLiteralTextInFreeTextProperties(Class<?> test) throws Exception {
-		UserTest.load(test, Stream.concat(KEYS.stream(), Stream.of(CACHE_NAMES, "macula.gossip.metadata.zone"))
+		TestContexts.load(test, Stream.concat(KEYS.stream(), Stream.of(CACHE_NAMES, "macula.gossip.metadata.zone"))
 			.map((name) -> name + "=" + UNSET), (context) -> {
 				assertThat(context.getBean(GossipProperties.class))
 					.extracting("secret", "acceptedSecrets", "distribution.cookie", "distribution.acceptedCookies")
@@ -98,7 +98,7 @@ class UnsetVariableContractTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "peers", "port", "leader.enabled" })
 	void unsetVariableShouldPreventStartUpWhenTheNodeUsesTheRealNetwork(String name) {
-		assertThatException().isThrownBy(() -> UserTest.load(OnTheRealNetwork.class,
+		assertThatException().isThrownBy(() -> TestContexts.load(OnTheRealNetwork.class,
 				Stream.of("macula.gossip." + name + "=" + UNSET),
 				(context) -> assertThat(context).as("the context must not start with an unresolved %s", name).isNull()))
 			.withStackTraceContaining("PRODUCTION_VALUE");
@@ -112,14 +112,15 @@ class UnsetVariableContractTests {
 	@ParameterizedTest
 	@ValueSource(classes = { WithALateVariable.class, WithALateVariableAndJasypt.class })
 	void variableFromAPlaceholderConfigurerShouldNotBeSilentlyIgnored(Class<?> test) throws Exception {
-		UserTest.load(test,
+		TestContexts.load(test,
 				Stream.of("macula.gossip.discovery.health-group=${GROUP}",
 						"management.endpoint.health.group.serving.include=ping"),
 				(context) -> assertThat(context.getBean("gossipHealthGroupMonitor")).isInstanceOf(Lifecycle.class));
-		assertThatException().isThrownBy(() -> UserTest.load(test, Stream.of("macula.gossip.leader.enabled=${LEADER}"),
-				(context) -> assertThat(context)
-					.as("start-up fails if leader.enabled uses a variable from a placeholder configurer")
-					.isNull()))
+		assertThatException()
+			.isThrownBy(() -> TestContexts.load(test, Stream.of("macula.gossip.leader.enabled=${LEADER}"),
+					(context) -> assertThat(context)
+						.as("start-up fails if leader.enabled uses a variable from a placeholder configurer")
+						.isNull()))
 			.withStackTraceContaining("leader.enabled");
 	}
 
@@ -131,8 +132,8 @@ class UnsetVariableContractTests {
 		String advertised = "macula.gossip.distribution.advertised-port=31001";
 		Consumer<ApplicationContext> check = (context) -> assertThat(Cluster.service(context).isRunning())
 			.isEqualTo(standalone);
-		UserTest.load(Plain.class, Stream.of(mode, advertised, "macula.gossip.distribution.port=" + UNSET), check);
-		assertThatException().isThrownBy(() -> UserTest.load(Plain.class, Stream.of(mode, advertised), check))
+		TestContexts.load(Plain.class, Stream.of(mode, advertised, "macula.gossip.distribution.port=" + UNSET), check);
+		assertThatException().isThrownBy(() -> TestContexts.load(Plain.class, Stream.of(mode, advertised), check))
 			.withStackTraceContaining("Set macula.gossip.distribution.port");
 	}
 

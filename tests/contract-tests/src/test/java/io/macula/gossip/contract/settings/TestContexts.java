@@ -22,14 +22,14 @@ import org.springframework.test.context.support.TestPropertySourceUtils;
 /**
  * Loads the context of an application's own test, with the given properties.
  */
-final class UserTest {
+final class TestContexts {
 
 	/**
 	 * The properties for the next application context that a test loads.
 	 */
 	private static String[] settings;
 
-	private UserTest() {
+	private TestContexts() {
 	}
 
 	/**
