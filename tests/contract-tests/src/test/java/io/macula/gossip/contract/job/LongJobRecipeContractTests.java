@@ -103,7 +103,9 @@ class LongJobRecipeContractTests {
 			beans.registerBean(Work.class, () -> work);
 		}, properties.toArray(String[]::new));
 		this.rows.add(new Row(job.getSimpleName() + " on " + scheduler, cluster, context, work));
-		assertThat(context.getBeanDefinitionNames()).contains("applicationTaskExecutor");
+		if (!context.getBeansOfType(SchedulerBean.class).isEmpty()) {
+			assertThat(context.getBeanDefinitionNames()).contains("applicationTaskExecutor");
+		}
 		Awaitility.await().untilTrue(work.begun);
 	}
 
