@@ -122,6 +122,7 @@ public final class GossipAutoConfiguration {
 			.publishTo(contextTree::publish)
 			.listeners(contextTree::listeners);
 		ServiceHooks.install(builder, rotation::filter, contextTree::awaitListeners);
+		TestEnvironment.guard(builder, environment);
 		if (FeatureSwitch.PHOENIX.isOn(environment)) {
 			ServiceHooks.usePhoenix(builder);
 		}
@@ -135,7 +136,7 @@ public final class GossipAutoConfiguration {
 			builder.threads(IsolatedThreads.virtual(THREAD_NAME_PREFIX));
 		}
 		customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
-		TestEnvironment.adapt(builder, environment);
+		builder.links((links) -> TestEnvironment.adapt(links, environment));
 		// With AOT, the condition was evaluated at build time
 		return FeatureSwitch.GOSSIP.isOn(environment) ? builder : builder.standalone(false).autoStartup(false);
 	}

@@ -1,14 +1,15 @@
 package io.macula.gossip.service;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.Internal;
-import io.macula.gossip.NodeName;
-import io.macula.gossip.net.ThisMachine;
 import io.macula.gossip.service.config.GossipSettings;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -48,14 +49,24 @@ public final class ServiceHooks {
 	}
 
 	/**
-	 * Remove the Erlang nodes that may be on other hosts. An invalid name stays, so that
-	 * the builder reports it.
+	 * Watch for a later call of {@link GossipClusterBuilder#peers}, even with an equal
+	 * list.
 	 * @param builder the builder of a test's service
+	 * @return tests whether the peers have been replaced
 	 */
-	public static void removeRemoteErlangNodes(GossipClusterBuilder builder) {
-		builder.erlangNodes(builder.options.erlangNodes.stream()
-			.filter((name) -> !NodeName.isValid(name) || ThisMachine.isHost(NodeName.of(name).host()))
-			.toList());
+	public static BooleanSupplier watchPeers(GossipClusterBuilder builder) {
+		List<String> marker = new ArrayList<>(builder.options.peers);
+		builder.options.peers = marker;
+		return () -> builder.options.peers != marker;
+	}
+
+	/**
+	 * Remove some Erlang nodes, and keep those that a customizer has added.
+	 * @param builder the builder of a test's service
+	 * @param names the entries to remove
+	 */
+	public static void removeErlangNodes(GossipClusterBuilder builder, List<String> names) {
+		builder.erlangNodes(builder.options.erlangNodes.stream().filter((name) -> !names.contains(name)).toList());
 	}
 
 	/**

@@ -8,9 +8,16 @@ import java.net.ServerSocket;
 import java.util.List;
 
 import io.macula.gossip.ListenOn;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.net.ThisMachine;
+import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import io.macula.gossip.service.ServiceHooks;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
@@ -22,16 +29,18 @@ import org.springframework.core.annotation.Order;
 @Configuration(proxyBeanMethods = false)
 class LoopbackConfiguration {
 
+	private static final Log logger = LogFactory.getLog(EnableGossip.class);
+
 	private static final String LOOPBACK = "127.0.0.1";
 
 	@Bean
 	@Order(Ordered.LOWEST_PRECEDENCE)
-	GossipClusterBuilderCustomizer gossipOnLoopback() {
+	GossipClusterBuilderCustomizer gossipOnLoopback(ObjectProvider<GossipProperties> properties) {
 		int port = freePort();
 		int epmdPort = freeEpmdPort();
 		// Override every setting that could reach another host or cause a port conflict
 		return (builder) -> {
-			ServiceHooks.removeRemoteErlangNodes(builder);
+			properties.ifUnique((configured) -> removeRemoteNodes(builder, configured.getErlangNodes()));
 			builder.addr(null)
 				.interfaces(List.of(LOOPBACK))
 				.ttl(0)
@@ -48,6 +57,21 @@ class LoopbackConfiguration {
 				.standalone(false)
 				.autoStartup(true);
 		};
+	}
+
+	/**
+	 * An invalid name stays, so that the builder reports it.
+	 */
+	private static void removeRemoteNodes(GossipClusterBuilder builder, List<String> erlangNodes) {
+		List<String> remote = erlangNodes.stream()
+			.filter((name) -> NodeName.isValid(name) && !ThisMachine.isHost(NodeName.of(name).host()))
+			.toList();
+		if (!remote.isEmpty()) {
+			logger.info(
+					"@EnableGossip ignores %s in macula.gossip.erlang-nodes. To dial another host, call erlangNodes in a GossipClusterBuilderCustomizer."
+						.formatted(remote));
+			ServiceHooks.removeErlangNodes(builder, remote);
+		}
 	}
 
 	private static int freePort() {

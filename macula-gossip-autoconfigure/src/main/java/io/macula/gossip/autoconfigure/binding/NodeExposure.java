@@ -19,34 +19,34 @@ import org.jspecify.annotations.Nullable;
  * Decides whether the loss of a setting may let a node reach more hosts, or reach them
  * with less protection. It reads the node's final settings, because a test's customizer
  * may have replaced the lost one.
+ *
+ * @param node the settings of the node
+ * @param peersReplaced whether the application has set the peers in code
  */
-final class NodeExposure {
-
-	private NodeExposure() {
-	}
+record NodeExposure(GossipSettings node, boolean peersReplaced) {
 
 	/**
 	 * Return whether the node may be more exposed than it would be with the setting.
 	 * @param setting the name below {@code macula.gossip}, possibly with an index
 	 */
-	static boolean growsWithout(String setting, GossipSettings node) {
-		return hasWiderDefault(setting.replaceFirst("\\[.*", ""), node) && !isConfinedToLoopback(node);
+	boolean growsWithout(String setting) {
+		return hasWiderDefault(setting.replaceFirst("\\[.*", "")) && !isConfinedToLoopback();
 	}
 
-	private static boolean hasWiderDefault(String setting, GossipSettings node) {
-		LinkSettings links = node.links();
+	private boolean hasWiderDefault(String setting) {
+		LinkSettings links = this.node.links();
 		return switch (setting) {
 			case "enabled", "standalone" -> true;
-			case "interfaces" -> node.interfaces().isEmpty();
+			case "interfaces" -> this.node.interfaces().isEmpty();
 			// The peers decide which interface is chosen
-			case "peers" -> node.interfaces().isEmpty() && node.callbacks().peerSources().isEmpty();
-			case "addr" -> node.group().getAddress().getHostAddress().equals(node.protocol().defaultAddr());
-			case "port" -> node.group().getPort() == GossipSettings.DEFAULT_PORT;
-			case "protocol" -> node.protocol() == Protocol.MACULA;
-			case "ttl" -> node.ttl() == 1;
-			case "environment" -> node.environment() == null;
-			case "peer-exchange" -> node.peerExchange();
-			case "connection-mode" -> node.membership().mode() == ConnectionMode.DISTRIBUTION;
+			case "peers" -> this.node.interfaces().isEmpty() && !this.peersReplaced;
+			case "addr" -> this.node.group().getAddress().getHostAddress().equals(this.node.protocol().defaultAddr());
+			case "port" -> this.node.group().getPort() == GossipSettings.DEFAULT_PORT;
+			case "protocol" -> this.node.protocol() == Protocol.MACULA;
+			case "ttl" -> this.node.ttl() == 1;
+			case "environment" -> this.node.environment() == null;
+			case "peer-exchange" -> this.node.peerExchange();
+			case "connection-mode" -> this.node.membership().mode() == ConnectionMode.DISTRIBUTION;
 			case "distribution.embedded-epmd" -> links.isEmbeddedEpmd();
 			case "distribution.epmd-port" -> links.getEpmdPort() == new LinkSettings().getEpmdPort();
 			case "distribution.connect-to" -> links.getConnectTo() == ConnectTo.PROVEN;
@@ -61,11 +61,11 @@ final class NodeExposure {
 		return tls != null && !tls.verifyHost();
 	}
 
-	private static boolean isConfinedToLoopback(GossipSettings node) {
-		return !node.interfaces().isEmpty() && node.interfaces().stream().allMatch(ThisMachine::isLoopback)
-				&& node.links().getListenOn() == ListenOn.CHOSEN
-				&& node.erlangNodes().stream().map(NodeName::host).allMatch(ThisMachine::isHost)
-				&& node.callbacks().peerSources().stream().allMatch(NodeExposure::listsOnlyThisMachine);
+	private boolean isConfinedToLoopback() {
+		return !this.node.interfaces().isEmpty() && this.node.interfaces().stream().allMatch(ThisMachine::isLoopback)
+				&& this.node.links().getListenOn() == ListenOn.CHOSEN
+				&& this.node.erlangNodes().stream().map(NodeName::host).allMatch(ThisMachine::isHost)
+				&& this.node.callbacks().peerSources().stream().allMatch(NodeExposure::listsOnlyThisMachine);
 	}
 
 	/**

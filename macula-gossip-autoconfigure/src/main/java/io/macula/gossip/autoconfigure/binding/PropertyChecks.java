@@ -158,7 +158,8 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 				return false;
 			}
 			String variable = this.placeholders.findUnresolved(setting);
-			if (variable != null) {
+			// The mode ignores a bundle, even if a customizer turns the mode off
+			if (variable != null && !setting.shortName().startsWith("distribution.ssl.")) {
 				TestEnvironment.noteUnset(setting, variable, PropertyChecks.this.environment);
 			}
 			return variable != null;

@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.LinkSettings;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.service.ServiceHooks;
-import io.macula.gossip.service.config.GossipSettings;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.bind.BindContext;
@@ -141,28 +141,30 @@ public final class TestEnvironment {
 	}
 
 	/**
-	 * Adapt a test's node to the values that count as unset. Call this after the
-	 * customizers.
+	 * Make the start of a test's node fail if a value that counts as unset leaves it more
+	 * exposed. Call this before the customizers.
 	 */
-	public static void adapt(GossipClusterBuilder builder, Environment environment) {
-		if (isTest(environment)) {
-			TestEnvironment test = of(environment);
-			builder.links(test::removeAdvertisedPortOfUnsetPort);
-			if (!test.testNetwork) {
-				ServiceHooks.beforeSockets(builder, test::checkExposure);
-			}
+	public static void guard(GossipClusterBuilder builder, Environment environment) {
+		if (isTest(environment) && !of(environment).testNetwork) {
+			BooleanSupplier peersReplaced = ServiceHooks.watchPeers(builder);
+			ServiceHooks.beforeSockets(builder,
+					(node) -> of(environment).check(new NodeExposure(node, peersReplaced.getAsBoolean())));
 		}
 	}
 
-	private void removeAdvertisedPortOfUnsetPort(LinkSettings links) {
-		if (links.getPort() == 0 && this.unset.containsKey("distribution.port")) {
+	/**
+	 * Advertise no link port if the port that it is mapped to counts as unset. Call this
+	 * after the customizers.
+	 */
+	public static void adapt(LinkSettings links, Environment environment) {
+		if (isTest(environment) && links.getPort() == 0 && of(environment).unset.containsKey("distribution.port")) {
 			links.setAdvertisedPort(null);
 		}
 	}
 
-	private void checkExposure(GossipSettings node) {
+	private void check(NodeExposure exposure) {
 		this.unset.forEach((setting, variable) -> {
-			if (NodeExposure.growsWithout(setting, node)) {
+			if (exposure.growsWithout(setting)) {
 				throw new GossipConfigurationException(setting,
 						"The value refers to the variable '%s', which is not set.".formatted(variable),
 						"Set it in a test that starts its node on the real network, or use @EnableGossip.");

@@ -66,14 +66,35 @@ class ManualStartContractTests {
 	 * they send nothing even if the guard is broken.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "interfaces, peers=", "peers, interfaces=", "environment, peers=192.0.2.77",
-			"environment, erlang-nodes=app@192.0.2.77" })
+	@CsvSource({ "interfaces, peers=", "peers, interfaces=", "peers[1], interfaces= peers[0]=127.0.0.1",
+			"environment, peers=192.0.2.77", "environment, erlang-nodes=app@192.0.2.77" })
 	void startShouldFailIfTheNodeCouldReachOtherHosts(String setting, String other) throws Exception {
 		try (DatagramSocket taken = new DatagramSocket()) {
 			for (Class<?> test : List.of(Plain.class, WithJasypt.class)) {
-				assertRefused(test, setting, other, "addr=255.255.255.255", "ttl=1", "port=" + taken.getLocalPort());
+				assertRefused(test, setting,
+						(other + " addr=255.255.255.255 ttl=1 port=" + taken.getLocalPort()).split(" "));
 			}
 		}
+	}
+
+	/**
+	 * The port is taken, so that the node passes the guard but sends nothing.
+	 */
+	@Test
+	void guardShouldAcceptPeersThatACustomizerHasCleared() throws Exception {
+		try (DatagramSocket taken = new DatagramSocket()) {
+			TestContexts.load(WithoutPeers.class,
+					onLoopback(Stream.of("peers" + UNSET, "interfaces=", "addr=255.255.255.255", "ttl=1",
+							"port=" + taken.getLocalPort())),
+					(context) -> assertThatException().isThrownBy(Cluster.service(context)::start)
+						.withMessageContaining("cannot be bound"));
+		}
+	}
+
+	@Test
+	void guardShouldApplyWhenACustomizerTurnsTheStandaloneModeOff() throws Exception {
+		assertRefused(WithoutPeers.class, "environment", "standalone=true", EXPOSED);
+		assertStarts(WithoutPeers.class, "distribution.ssl.bundle" + UNSET, "standalone=true", EXPOSED);
 	}
 
 	private static void assertStarts(Class<?> test, String... settings) throws Exception {
@@ -97,6 +118,20 @@ class ManualStartContractTests {
 
 	@EnableEncryptableProperties
 	static class WithJasypt extends Plain {
+
+	}
+
+	static class NoPeers {
+
+		@Bean
+		GossipClusterBuilderCustomizer noPeers() {
+			return (builder) -> builder.standalone(false).peers(List.of());
+		}
+
+	}
+
+	@Import(NoPeers.class)
+	static class WithoutPeers extends Plain {
 
 	}
 

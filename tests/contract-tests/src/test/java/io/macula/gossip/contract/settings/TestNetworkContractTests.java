@@ -1,5 +1,7 @@
 package io.macula.gossip.contract.settings;
 
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.macula.gossip.contract.Cluster;
@@ -15,10 +17,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.annotation.Order;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * Tests the two annotations of the test starter with settings from production.
@@ -47,6 +52,36 @@ class TestNetworkContractTests {
 		TestContexts.load(OnLoopback.class, Stream.of("macula.gossip.erlang-nodes=absent@127.0.0.1"),
 				(context) -> Awaitility.await()
 					.untilAsserted(() -> assertThat(output).contains("Cannot link with absent@127.0.0.1")));
+	}
+
+	/**
+	 * Heartbeat mode refuses Erlang nodes, which shows without a packet whether one is
+	 * listed.
+	 */
+	@Test
+	void remoteErlangNodeShouldBeIgnoredUnlessACustomizerListsIt(CapturedOutput output) throws Exception {
+		List<String> settings = List.of("macula.gossip.connection-mode=heartbeat",
+				"macula.gossip.erlang-nodes=app@192.0.2.77");
+		Consumer<ApplicationContext> check = (context) -> assertThat(output)
+			.containsPattern("INFO.*ignores \\[app@192.0.2.77]");
+		TestContexts.load(OnLoopback.class, settings.stream(), check);
+		assertThatException().isThrownBy(() -> TestContexts.load(WithAnEarlyCustomizer.class, settings.stream(), check))
+			.withStackTraceContaining("erlang-nodes: It needs links");
+	}
+
+	static class EarlyCustomizer {
+
+		@Bean
+		@Order(0)
+		GossipClusterBuilderCustomizer erlangNode() {
+			return (builder) -> builder.erlangNodes(List.of("app@192.0.2.78"));
+		}
+
+	}
+
+	@Import(EarlyCustomizer.class)
+	static class WithAnEarlyCustomizer extends OnLoopback {
+
 	}
 
 	static class NoSecret {
