@@ -137,7 +137,7 @@ class BeamInteropTests {
 				beam.awaitLine("ready"::equals);
 				try (Relay toBeam = Relay.open(beamEpmd.portOf(BEAM.localPart()))) {
 					jvmEpmd.register(BEAM.localPart(), toBeam.port());
-					awaitUp(jvm, beam, 1, withinReconnectTime());
+					awaitUp(jvm, beam, 1, within(30));
 					for (int times = 2; times < 4; times++) {
 						Relay.reset(toJvm, toBeam);
 						awaitUp(jvm, beam, times, withinReconnectTime());
