@@ -124,7 +124,7 @@ final class Node implements AutoCloseable {
 	}
 
 	void terminate() throws InterruptedException {
-		this.process.terminate();
+		this.process.terminateKeepingOutput();
 	}
 
 	@Override

@@ -163,7 +163,7 @@ class LostLinkIntegrationTests {
 				leader.ask(firstStep);
 				awaitLeader(hosts);
 			}
-			leader.terminate();
+			leader.terminateKeepingOutput();
 			Instance successor = hosts.get(awaitLeader(hosts));
 			hosts.add(host, this.cluster.launch(this.lan, host + 1, settings));
 			hosts.get(host).awaitAnswer("leader", successor.name());
