@@ -78,6 +78,19 @@ class UnlinkableNodesTests {
 	}
 
 	@Test
+	void recurringWarningShouldDelayTheLineAboutAnotherReasonByTwentySeconds() {
+		for (int i = 0; i < 5; i++) {
+			this.nodes.warnedElsewhere(NODE, "it connects from another host");
+			refuseToDialFor(19);
+		}
+		then(this.logger).shouldHaveNoInteractions();
+
+		refuseToDialFor(1);
+		then(this.logger).should().info(ArgumentMatchers.contains("it announces from another host"));
+		assertThat(this.nodes.warnings()).isEmpty();
+	}
+
+	@Test
 	void eachKindOfLinkFailureShouldHaveItsOwnLogRateLimit() {
 		for (int i = 0; i < 300; i++) {
 			this.names.add(NodeName.of("forged-" + i + "@10.0.0.2"));
@@ -90,6 +103,13 @@ class UnlinkableNodesTests {
 		advance(41, "timed out", true);
 		then(this.logger).should().info(ArgumentMatchers.contains("other@box keeps announcing"));
 		assertThat(this.nodes.warnings()).isEmpty();
+	}
+
+	private void refuseToDialFor(int seconds) {
+		for (int second = 0; second < seconds; second++) {
+			this.nodes.refused(NODE, ConnectRefusal.WRONG_HOST);
+			advance(1, "it announces from another host", true);
+		}
 	}
 
 	private void advance(int seconds, String reason, boolean announces) {

@@ -144,16 +144,14 @@ class FirstClusterContractTests {
 						"both nodes set macula.gossip.distribution.ssl.bundle",
 						(hosts) -> hosts.second().start(BUNDLE)),
 				unlinked("a bundle on the other node", (hosts) -> hosts.start(1).start(2, BUNDLE), "WARN",
-						"both nodes set macula.gossip.distribution.ssl.bundle",
-						(hosts) -> hosts.first().start(BUNDLE)));
+						"both nodes set macula.gossip.distribution.ssl.bundle", (hosts) -> hosts.first().start(BUNDLE)),
+				row("a name at localhost on one node, without a secret",
+						FirstClusterContractTests::startWithOneNameAtLocalhost));
 	}
 
 	@TestFactory
 	List<DynamicTest> specificWarningAboutALinkFailureShouldReplaceTheGenericWarning() {
 		return List.of(
-				ownWarning("a name at localhost on one node, without a secret",
-						(hosts) -> hosts.start(1, "secret=").start(2, "secret=", "node-name=app@localhost"),
-						"macula.gossip.node-name", (hosts) -> hosts.second().start("node-name=app@10.77.0.2")),
 				ownWarning("two cookies", (hosts) -> hosts.startBoth("distribution.cookie=cookie{n}"),
 						"set the same macula.gossip.distribution.cookie",
 						(hosts) -> hosts.restartBoth("distribution.cookie=cookie1")),
@@ -254,6 +252,23 @@ class FirstClusterContractTests {
 				quiet("an Erlang node with the same cookie",
 						(hosts) -> hosts.start(1, "distribution.cookie=chocolate").startErlang().awaitLink()),
 				row("a container that publishes its EPMD", FirstClusterContractTests::startBesideAContainer));
+	}
+
+	/**
+	 * The first node refuses the incoming link with a warning, and also refuses to dial.
+	 * It logs the latter at INFO once the other node's random back-off exceeds 20 s, so
+	 * that line may or may not appear during the test.
+	 */
+	private static void startWithOneNameAtLocalhost(Hosts hosts) throws Exception {
+		Host host = hosts.start(1, "secret=").start(2, "secret=", "node-name=app@localhost").first();
+		awaitLine(host, "WARN ", "macula.gossip.node-name");
+		assertQuiet(() -> String.join("\n", Warnings.in(host.log())), QUIET);
+		assertThat(host.lines()).filteredOn((line) -> line.contains(UNLINKED))
+			.hasSizeLessThanOrEqualTo(1)
+			.allSatisfy((line) -> assertThat(line).contains(" INFO ", "remove or correct macula.gossip.node-name"));
+		assertThat(hosts.log()).doesNotContain("different secret");
+		hosts.second().start("node-name=app@10.77.0.2");
+		hosts.awaitLink();
 	}
 
 	private static void startBesideAContainer(Hosts hosts) throws Exception {
