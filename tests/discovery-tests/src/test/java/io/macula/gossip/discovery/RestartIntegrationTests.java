@@ -52,7 +52,9 @@ class RestartIntegrationTests {
 			for (int i = 0; i < 3; i++) {
 				old.get(i).terminate();
 				labels.set(i, "new-" + i);
+				awaitInstances(2);
 				this.applications.launchOrders(labels.get(i));
+				awaitInstances(3);
 				load.awaitAnswersOnlyFrom(labels.toArray(String[]::new));
 			}
 			assertThat(load.distinctOutcomes()).containsOnly("old-0", "old-1", "old-2", "new-0", "new-1", "new-2");
@@ -86,9 +88,13 @@ class RestartIntegrationTests {
 	}
 
 	private Load loadOn(int instances) {
+		awaitInstances(instances);
+		return new Load(this.caller.getBean(RestClient.Builder.class).build());
+	}
+
+	private void awaitInstances(int instances) {
 		DiscoveryClient discovery = this.caller.getBean(DiscoveryClient.class);
 		Awaitility.await().atMost(START_UP).until(() -> discovery.getInstances("orders").size() == instances);
-		return new Load(this.caller.getBean(RestClient.Builder.class).build());
 	}
 
 }
