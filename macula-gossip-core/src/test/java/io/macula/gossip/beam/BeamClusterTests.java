@@ -269,7 +269,9 @@ class BeamClusterTests {
 			assertThat(jvm.getNode(name).orElseThrow().application()).isNull();
 			beam.writeLine("gen_server:call({echo, '" + JVM + "'}, [1, <<\"two\">>, #{}]).");
 			await().until(() -> beam.lines().contains("=> [1,<<\"two\">>,#{}]"));
-			beam.writeLine("gen_server:call({prices, '" + JVM + "'}, #{symbol => <<\"ACME\">>, cents => 21}).");
+			// The first conversion loads Jackson, which can outlast the default 5 s
+			beam.writeLine(
+					"gen_server:call({prices, '" + JVM + "'}, #{symbol => <<\"ACME\">>, cents => 21}, infinity).");
 			await().until(() -> beam.lines().contains("=> #{<<\"cents\">> => 42,<<\"symbol\">> => <<\"ACME\">>}"));
 			beam.writeLine("register(loop, self()).");
 			await().until(() -> beam.lines().contains("=> true"));
