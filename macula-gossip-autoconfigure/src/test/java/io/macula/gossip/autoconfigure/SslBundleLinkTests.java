@@ -8,6 +8,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.testing.Beam;
 import io.macula.gossip.testing.BeamNode;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.LoopbackAliases;
@@ -173,6 +174,7 @@ class SslBundleLinkTests {
 					"macula.gossip.node-name=a@localhost", "macula.gossip.distribution.cookie=epmdtests",
 					"macula.gossip.distribution.epmd-port=" + epmdPort, "macula.gossip.erlang-nodes=store@localhost")
 			.run((context) -> {
+				Beam.awaitEpmd(epmdPort);
 				try (BeamNode beam = BeamNode.start(epmdPort, "-sname", "store@localhost", "-start_epmd", "false",
 						"-proto_dist", "inet_tls", "-ssl_dist_optfile",
 						certificates.erlangOptions("store").toString())) {

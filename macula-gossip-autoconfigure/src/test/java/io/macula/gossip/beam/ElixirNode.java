@@ -21,7 +21,7 @@ final class ElixirNode extends ChildProcess {
 	private static final String SCRIPTS = "src/test/resources/io/macula/gossip/beam/";
 
 	ElixirNode(NodeName name, int epmdPort) throws InterruptedException {
-		super(Beam.command(epmdPort, command(name)));
+		super(Beam.command(Beam.awaitEpmd(epmdPort), command(name)));
 		awaitLine((line) -> line.equals("=> up"));
 	}
 

@@ -168,7 +168,7 @@ class PhoenixProductionTests {
 	}
 
 	private ChildProcess release(Path project, String distribution, String name) {
-		ProcessBuilder command = Beam.command(this.cluster.epmdPort(),
+		ProcessBuilder command = Beam.command(Beam.awaitEpmd(this.cluster.epmdPort()),
 				project.resolve("_build/dev/rel/my_app/bin/my_app").toString(), "start");
 		command.environment()
 			.putAll(Map.of("RELEASE_DISTRIBUTION", distribution, "RELEASE_NODE", name, "RELEASE_COOKIE", "shared",

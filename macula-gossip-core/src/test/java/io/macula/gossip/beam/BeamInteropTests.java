@@ -239,7 +239,7 @@ class BeamInteropTests {
 
 	private void awaitUp(GossipClusterService jvm, BeamPeer beam, int times, ConditionFactory limit) {
 		limit.untilAsserted(() -> {
-			assertThat(beam.seen(JVM.toString())).filteredOn(("up " + JVM)::equals).hasSize(times);
+			assertThat(beam.seen(JVM.toString())).as(beam::toString).filteredOn(("up " + JVM)::equals).hasSize(times);
 			assertThat(jvm.getConnected()).contains(BEAM);
 		});
 	}

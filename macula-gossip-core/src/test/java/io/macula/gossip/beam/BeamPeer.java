@@ -38,6 +38,7 @@ final class BeamPeer extends ChildProcess {
 	}
 
 	private static BeamPeer erlang(Path directory, String name, Settings settings, String program) {
+		Beam.awaitEpmd(settings.epmdPort);
 		return new BeamPeer(directory, settings, "erl", "-noshell", "-name", name, "-setcookie", settings.cookie,
 				"-start_epmd", "false", "-epmd_port", String.valueOf(settings.epmdPort), "-kernel",
 				"inet_dist_use_interface", "{127,0,0,1}", "-pa", ".", "-eval", program);
@@ -61,6 +62,7 @@ final class BeamPeer extends ChildProcess {
 	}
 
 	static BeamPeer elixir(Path directory, String name, Settings settings) {
+		Beam.awaitEpmd(settings.epmdPort);
 		return new BeamPeer(directory, settings, "elixir", "--name", name, "--cookie", settings.cookie, "--erl",
 				"-start_epmd false -epmd_port " + settings.epmdPort + " -kernel inet_dist_use_interface {127,0,0,1}",
 				"-pa", ".", "-e", ":erlang.apply(:gossip_peer, :start, " + settings.elixir() + ")");

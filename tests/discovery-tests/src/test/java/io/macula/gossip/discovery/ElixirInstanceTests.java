@@ -52,6 +52,7 @@ class ElixirInstanceTests {
 			Path script = Files.writeString(directory.resolve("prices.exs"),
 					example + APPLICATION.formatted(caller.getBean(GossipClusterService.class).getNodeName()));
 			DiscoveryClient discovery = caller.getBean(DiscoveryClient.class);
+			Beam.awaitEpmd(applications.epmdPort());
 			try (ChildProcess elixir = new ChildProcess(Beam.command(applications.epmdPort(), "elixir", "--name",
 					"prices@127.0.0.1", "--cookie", "shared", "--erl",
 					"-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}", script.toString()))) {

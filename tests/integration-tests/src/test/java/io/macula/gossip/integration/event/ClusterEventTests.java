@@ -201,6 +201,7 @@ class ClusterEventTests {
 				ClusterEvents.publish("price-changed", %%{symbol: "BEAM", cents: 7})
 				IO.gets("")
 				""".formatted(Cluster.name(jvm)));
+		Beam.awaitEpmd(this.cluster.epmdPort());
 		try (ChildProcess elixir = new ChildProcess(
 				Beam.command(this.cluster.epmdPort(), "elixir", "--name", "prices@127.0.0.1", "--cookie", "shared",
 						"--erl", "-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}", script.toString()))) {
