@@ -7,6 +7,7 @@ import java.util.function.IntPredicate;
 
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.NodeState;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
@@ -39,6 +40,12 @@ class SimulatedClusterPropertyTests {
 	 */
 	private static final int RELINK_TIME = 16 * INTERVAL + 5000 + INTERVAL + 1000;
 
+	/**
+	 * Maximum time to detect a failed node in heartbeat mode after long gaps between its
+	 * announcements, in milliseconds. The timeout is 3.2 gaps of at most 8 intervals.
+	 */
+	private static final int ADAPTED_DETECTION_TIME = (int) (3.2 * 8 * INTERVAL);
+
 	private static final int FORGET_AFTER = 20 * INTERVAL;
 
 	/**
@@ -63,7 +70,8 @@ class SimulatedClusterPropertyTests {
 		cluster.network().heal();
 		// Wait for the longest possible pause to end
 		cluster.run(12_000);
-		assertThat(within(cluster, RELINK_TIME, cluster::hasConverged))
+		int limit = (mode == ConnectionMode.HEARTBEAT) ? ADAPTED_DETECTION_TIME + MAX_DELAY : RELINK_TIME;
+		assertThat(within(cluster, limit, cluster::hasConverged))
 			.as("the cluster converges after these faults:\n%s", chaos)
 			.isTrue();
 		cluster.run(DETECTION_TIME);
@@ -73,6 +81,15 @@ class SimulatedClusterPropertyTests {
 		assertThat(cluster.areLinksConsistent())
 			.as("every link is registered on both of its nodes after these faults:\n%s", chaos)
 			.isTrue();
+	}
+
+	/**
+	 * With this seed, one node sees two long gaps from another: that node's restart, and
+	 * its own pause. The other node is killed during the pause.
+	 */
+	@Example
+	void clusterShouldConvergeWhenANodeIsKilledAfterLongGapsBetweenItsAnnouncements() {
+		allRunningNodesShouldSeeEachOtherAsUpAfterTheFaultsEnd(278_865, ConnectionMode.HEARTBEAT);
 	}
 
 	/**
