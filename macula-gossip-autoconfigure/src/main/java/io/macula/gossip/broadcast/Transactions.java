@@ -33,12 +33,12 @@ public final class Transactions {
 
 	/**
 	 * Run an action after the commit, or at once if there is no transaction.
-	 * @param action the action, which also runs if the outcome is unknown
-	 * @param rolledBack runs instead after a rollback
+	 * @param action the action
+	 * @param otherwise runs instead after a rollback, or if the outcome is unknown
 	 * @return whether there is a transaction
 	 */
-	public static boolean afterCommit(Runnable action, Runnable rolledBack) {
-		if (PRESENT && Synchronization.register(action, rolledBack)) {
+	public static boolean afterCommit(Runnable action, Runnable otherwise) {
+		if (PRESENT && Synchronization.register(action, otherwise)) {
 			return true;
 		}
 		action.run();
@@ -65,13 +65,13 @@ public final class Transactions {
 	 * Uses {@code afterCompletion}, because {@code afterCommit} is not called on a
 	 * synchronization that another one's {@code afterCommit} registers.
 	 */
-	private record Synchronization(Runnable action, Runnable rolledBack) implements TransactionSynchronization {
+	private record Synchronization(Runnable action, Runnable otherwise) implements TransactionSynchronization {
 
-		static boolean register(Runnable action, Runnable rolledBack) {
+		static boolean register(Runnable action, Runnable otherwise) {
 			boolean active = TransactionSynchronizationManager.isSynchronizationActive()
 					&& TransactionSynchronizationManager.isActualTransactionActive();
 			if (active) {
-				TransactionSynchronizationManager.registerSynchronization(new Synchronization(action, rolledBack));
+				TransactionSynchronizationManager.registerSynchronization(new Synchronization(action, otherwise));
 			}
 			return active;
 		}
@@ -88,7 +88,7 @@ public final class Transactions {
 
 		@Override
 		public void afterCompletion(int status) {
-			((status != STATUS_ROLLED_BACK) ? this.action : this.rolledBack).run();
+			((status == STATUS_COMMITTED) ? this.action : this.otherwise).run();
 		}
 
 	}

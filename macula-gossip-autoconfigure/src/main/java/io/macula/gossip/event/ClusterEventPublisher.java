@@ -42,8 +42,8 @@ public interface ClusterEventPublisher {
 	 * Publish an event to every instance of this application when the current thread's
 	 * transaction commits, or at once if there is none.
 	 * @param event the event, which is serialized now
-	 * @return the outcome, which is cancelled by a rollback; do not wait for it inside
-	 * the transaction
+	 * @return the outcome, which is cancelled by a rollback or a failed commit; do not
+	 * wait for it inside the transaction
 	 * @throws IllegalArgumentException as for {@link #publish(Object)}
 	 */
 	CompletableFuture<PublishResult> publishAfterCommit(Object event);

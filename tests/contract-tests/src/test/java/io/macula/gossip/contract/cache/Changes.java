@@ -29,7 +29,7 @@ import org.springframework.context.annotation.Import;
 @EnableAutoConfiguration
 @EnableCaching
 @Import(Changes.FirstArgument.class)
-class Changes {
+public class Changes {
 
 	@Cacheable(key = "#key", unless = "#result == null")
 	String read(Cache cache, Object key, String row) {
@@ -64,7 +64,7 @@ class Changes {
 	void clear(Cache cache) {
 	}
 
-	static long sent(ApplicationContext context) {
+	public static long sent(ApplicationContext context) {
 		return (long) context.getBean(MeterRegistry.class)
 			.get("macula.gossip.broadcasts")
 			.tags("channel", "caches", "result", "published")

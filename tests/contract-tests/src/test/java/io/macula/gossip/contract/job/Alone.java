@@ -14,7 +14,7 @@ import org.springframework.util.StringUtils;
 enum Alone {
 
 	PLAIN_SPRING("macula.gossip.enabled=false",
-			"spring.autoconfigure.exclude=io.macula.gossip.autoconfigure.leader.GossipLeaderAutoConfiguration"),
+			"spring.autoconfigure.exclude=${contract.exclude},io.macula.gossip.autoconfigure.leader.GossipLeaderAutoConfiguration"),
 
 	/**
 	 * Standalone mode. The {@code interfaces} property is a safeguard: if a bug makes the
