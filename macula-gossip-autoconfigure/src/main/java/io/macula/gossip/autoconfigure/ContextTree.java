@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.Internal;
@@ -30,6 +31,7 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.annotation.AnnotationAwareOrderComparator;
+import org.springframework.util.ErrorHandler;
 
 /**
  * Delivers each event once to the listeners of the service's context and of its
@@ -61,6 +63,8 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 	private volatile CompletableFuture<Boolean> delivery = CompletableFuture.completedFuture(true);
 
 	private final AtomicBoolean rejectionReported = new AtomicBoolean();
+
+	private final AtomicBoolean skipReported = new AtomicBoolean();
 
 	ContextTree(ApplicationContext context, ListableBeanFactory beans, ObjectProvider<GossipListener> listeners) {
 		this.context = context;
@@ -101,11 +105,12 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 	 * Return a publisher that returns only after the listeners, even if the application
 	 * has an asynchronous multicaster.
 	 * @param context the context
-	 * @return the publisher
+	 * @return the publisher, which passes a listener's failure to the handler, and
+	 * continues with the next listener
 	 */
-	public static ApplicationEventPublisher synchronousPublisherOf(ApplicationContext context) {
+	public static BiConsumer<ApplicationEvent, ErrorHandler> synchronousPublisherOf(ApplicationContext context) {
 		ContextTree tree = context.getBeanProvider(ContextTree.class).getIfUnique();
-		return (tree != null) ? tree::publishOnThisThread : context;
+		return (tree != null) ? tree::publishToEach : (event, failures) -> context.publishEvent(event);
 	}
 
 	/**
@@ -150,13 +155,36 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 	 * the event from the others.
 	 */
 	private void publishOnThisThread(Object event) {
+		contexts().forEach(
+				(each) -> DirectDelivery.calls(each, (ApplicationEvent) event).forEach((call) -> deliver(call, event)));
+	}
+
+	private void publishToEach(ApplicationEvent event, ErrorHandler failures) {
+		for (ApplicationContext each : contexts()) {
+			for (Runnable call : DirectDelivery.calls(each, event)) {
+				try {
+					deliver(call, event);
+				}
+				catch (Exception | Error ex) {
+					failures.handleError(ex);
+					if (call instanceof DirectDelivery.Multicast all && this.skipReported.compareAndSet(false, true)) {
+						logger.warn(
+								"The event multicaster %s may have skipped the remaining listeners of %s. Catch exceptions in each listener of that event."
+									.formatted(all.multicaster().getClass().getName(),
+											event.getClass().getSimpleName()));
+					}
+				}
+			}
+		}
+	}
+
+	private List<ApplicationContext> contexts() {
 		List<ApplicationContext> contexts = new ArrayList<>();
 		for (ApplicationContext next = this.context; next != null; next = next.getParent()) {
 			contexts.add(next);
 		}
 		contexts.addAll(this.descendants);
-		contexts.forEach(
-				(each) -> DirectDelivery.calls(each, (ApplicationEvent) event).forEach((call) -> deliver(call, event)));
+		return contexts;
 	}
 
 	private void deliver(Runnable call, Object event) {

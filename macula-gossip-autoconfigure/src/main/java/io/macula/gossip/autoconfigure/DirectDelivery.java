@@ -58,8 +58,20 @@ final class DirectDelivery {
 				.<Runnable>map((listener) -> () -> ReflectionUtils.invokeMethod(INVOKE, multicaster, listener, event))
 				.toList();
 		}
-		return (multicaster instanceof ApplicationEventMulticaster custom) ? List.of(() -> custom.multicastEvent(event))
+		return (multicaster instanceof ApplicationEventMulticaster custom) ? List.of(new Multicast(custom, event))
 				: List.of();
+	}
+
+	/**
+	 * One call for all listeners of a multicaster that cannot call them separately.
+	 */
+	record Multicast(ApplicationEventMulticaster multicaster, ApplicationEvent event) implements Runnable {
+
+		@Override
+		public void run() {
+			this.multicaster.multicastEvent(this.event);
+		}
+
 	}
 
 	static class Hints implements RuntimeHintsRegistrar {

@@ -24,8 +24,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * {@code @PostConstruct} methods.
  * <p>
  * A new leader's listener gets the {@code NodeDownEvent} of its predecessor, and those
- * that came while there was no leader. No other call is passed on, so do not annotate a
- * queue listener, a request mapping or a {@code @GossipHandler}.
+ * that came while there was no leader. It is skipped for an event with the reason
+ * {@code STOPPED}, whose node may be alive. No other call is passed on, so do not
+ * annotate a queue listener, a request mapping or a {@code @GossipHandler}.
  * <p>
  * When the context closes, a running method gets
  * {@code spring.lifecycle.timeout-per-shutdown-phase}, up to 20 seconds. A start-up task

@@ -25,7 +25,7 @@ class DirectDeliveryTests {
 
 			@Override
 			protected boolean isEligibleForOverriding(String name) {
-				return name.equals(DirectDelivery.class.getName());
+				return name.startsWith(DirectDelivery.class.getName());
 			}
 
 		};

@@ -19,6 +19,7 @@ import io.macula.gossip.leader.election.ElectionSettings;
 import io.macula.gossip.leader.election.GossipLeadership;
 import io.macula.gossip.leader.election.IntegrationLeaderEvents;
 import io.macula.gossip.leader.election.LeaderShutdown;
+import io.macula.gossip.leader.election.LeadershipPublisher;
 import io.macula.gossip.leader.job.AdviceOrderPostProcessor;
 import io.macula.gossip.leader.job.JobScheduling;
 import io.macula.gossip.leader.job.LeaderOnlyPostProcessor;
@@ -61,7 +62,7 @@ public final class GossipLeaderAutoConfiguration {
 			// A mocked service has no mode of its own
 			if (Standalone.isActive(cluster) || (properties.isStandalone() && Mocks.messengerOf(cluster).isEmpty())) {
 				return GossipLeadership.standalone(cluster, properties.getLeader().isCandidate(),
-						ContextTree.synchronousPublisherOf(context));
+						new LeadershipPublisher(ContextTree.synchronousPublisherOf(context)));
 			}
 			if (properties.getLeader().isEnabled() || !properties.isStandalone()) {
 				properties.requireLinks("leader.enabled");
@@ -75,7 +76,7 @@ public final class GossipLeaderAutoConfiguration {
 					properties.getInterval().multipliedBy(2), maxPause(properties), minPause(properties.getInterval())),
 					ApplicationName.expected(context.getEnvironment(),
 							"it shares its leader with every other unnamed application, and may never run its jobs"),
-					ContextTree.synchronousPublisherOf(context));
+					new LeadershipPublisher(ContextTree.synchronousPublisherOf(context)));
 		}
 
 		@Bean
@@ -123,7 +124,7 @@ public final class GossipLeaderAutoConfiguration {
 
 		@Bean
 		IntegrationLeaderEvents gossipIntegrationLeaderEvents(ApplicationContext context, GossipProperties properties) {
-			return new IntegrationLeaderEvents(ContextTree.synchronousPublisherOf(context),
+			return new IntegrationLeaderEvents(new LeadershipPublisher(ContextTree.synchronousPublisherOf(context)),
 					properties.getLeader().getRole());
 		}
 

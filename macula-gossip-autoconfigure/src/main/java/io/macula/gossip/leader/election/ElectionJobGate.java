@@ -1,5 +1,6 @@
 package io.macula.gossip.leader.election;
 
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
@@ -50,6 +51,11 @@ final class ElectionJobGate implements JobGate {
 		}
 		this.runner.sendClaims();
 		return true;
+	}
+
+	@Override
+	public boolean isElectedIn(String cluster) {
+		return Objects.equals(cluster, this.runner.clusterName());
 	}
 
 	@Override
@@ -110,6 +116,8 @@ final class ElectionJobGate implements JobGate {
 	 * Owns the threads and the network. It is also the lock of the election.
 	 */
 	interface Runner {
+
+		String clusterName();
 
 		/**
 		 * Wait until a leader that was paused knows whether it still leads. The calls

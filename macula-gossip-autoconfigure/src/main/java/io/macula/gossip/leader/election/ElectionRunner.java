@@ -37,7 +37,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
-import org.springframework.context.ApplicationEventPublisher;
 
 /**
  * Gives the {@link ElectionLoop} its timer, lock and network, and publishes its outcome.
@@ -55,7 +54,7 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 
 	private final ElectionSettings settings;
 
-	private final ApplicationEventPublisher publisher;
+	private final LeadershipPublisher publisher;
 
 	private final OwnedThreads timerThread = new OwnedThreads();
 
@@ -79,7 +78,7 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 	};
 
 	ElectionRunner(Leadership source, GossipClusterService cluster, ElectionSettings settings,
-			@Nullable String application, ApplicationEventPublisher publisher) {
+			@Nullable String application, LeadershipPublisher publisher) {
 		this.cluster = cluster;
 		this.settings = settings;
 
@@ -131,20 +130,25 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 		}
 		if (changed) {
 			this.publisher
-				.publishEvent(leader ? new LeadershipGrantedEvent(source) : new LeadershipRevokedEvent(source));
+				.publishAndRethrow(leader ? new LeadershipGrantedEvent(source) : new LeadershipRevokedEvent(source));
 		}
 	}
 
-	private void publish(Object event) {
+	private void publish(ApplicationEvent event) {
 		// Waits for the step that queued the event, so that listeners see its outcome
 		decide();
-		this.publisher.publishEvent(event);
+		this.publisher.publish(event);
 	}
 
 	@Override
 	public JobGate jobGate(Leadership leadership, Runnable whileLeading) {
 		this.whileLeading = whileLeading;
 		return new ElectionJobGate(this, this.loop, leadership::isLeader);
+	}
+
+	@Override
+	public String clusterName() {
+		return this.cluster.getCluster();
 	}
 
 	@Override

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextAware;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -32,12 +31,12 @@ public final class GossipLeadership
 	private volatile boolean leavesLate;
 
 	public GossipLeadership(GossipClusterService cluster, ElectionSettings settings, @Nullable String application,
-			ApplicationEventPublisher publisher) {
+			LeadershipPublisher publisher) {
 		this.cluster = cluster;
 		this.runner = new ElectionRunner(this, cluster, settings, application, publisher);
 	}
 
-	private GossipLeadership(GossipClusterService cluster, boolean candidate, ApplicationEventPublisher publisher) {
+	private GossipLeadership(GossipClusterService cluster, boolean candidate, LeadershipPublisher publisher) {
 		this.cluster = cluster;
 		this.runner = new StandaloneRunner(this, cluster, candidate, publisher);
 	}
@@ -50,7 +49,7 @@ public final class GossipLeadership
 	 * @return the leadership
 	 */
 	public static GossipLeadership standalone(GossipClusterService cluster, boolean candidate,
-			ApplicationEventPublisher publisher) {
+			LeadershipPublisher publisher) {
 		return new GossipLeadership(cluster, candidate, publisher);
 	}
 

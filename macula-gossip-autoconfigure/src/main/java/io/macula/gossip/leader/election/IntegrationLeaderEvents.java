@@ -5,7 +5,6 @@ import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
 
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -15,16 +14,16 @@ import org.springframework.integration.leader.event.OnRevokedEvent;
 
 /**
  * Repeats leadership events as Spring Integration's, which start and stop its role-based
- * endpoints. It comes first, because an application's listener may block or throw.
+ * endpoints. It comes first, because an application's listener may block.
  */
 @Internal
 public final class IntegrationLeaderEvents {
 
-	private final ApplicationEventPublisher publisher;
+	private final LeadershipPublisher publisher;
 
 	private final String role;
 
-	public IntegrationLeaderEvents(ApplicationEventPublisher publisher, String role) {
+	public IntegrationLeaderEvents(LeadershipPublisher publisher, String role) {
 		this.publisher = publisher;
 		this.role = role;
 	}
@@ -32,13 +31,15 @@ public final class IntegrationLeaderEvents {
 	@EventListener
 	@Order(Ordered.HIGHEST_PRECEDENCE)
 	void granted(LeadershipGrantedEvent event) {
-		this.publisher.publishEvent(new OnGrantedEvent(this, new RoleContext(event.getSource(), this.role), this.role));
+		this.publisher
+			.publishAndRethrow(new OnGrantedEvent(this, new RoleContext(event.getSource(), this.role), this.role));
 	}
 
 	@EventListener
 	@Order(Ordered.HIGHEST_PRECEDENCE)
 	void revoked(LeadershipRevokedEvent event) {
-		this.publisher.publishEvent(new OnRevokedEvent(this, new RoleContext(event.getSource(), this.role), this.role));
+		this.publisher
+			.publishAndRethrow(new OnRevokedEvent(this, new RoleContext(event.getSource(), this.role), this.role));
 	}
 
 	private record RoleContext(Leadership leadership, String role) implements Context {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.macula.gossip.concurrent.OwnedThreads;
@@ -16,7 +17,6 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationEvent;
-import org.springframework.context.ApplicationEventPublisher;
 
 /**
  * Delivers leadership events one at a time, on a thread other than the election's. A
@@ -32,7 +32,7 @@ final class LeadershipEvents implements Candidate.Listeners {
 
 	private final Leadership source;
 
-	private final ApplicationEventPublisher publisher;
+	private final Consumer<ApplicationEvent> publisher;
 
 	private final Runnable afterEach;
 
@@ -44,7 +44,7 @@ final class LeadershipEvents implements Candidate.Listeners {
 
 	private volatile @Nullable Delivery current;
 
-	LeadershipEvents(Leadership source, ApplicationEventPublisher publisher, Runnable afterEach) {
+	LeadershipEvents(Leadership source, Consumer<ApplicationEvent> publisher, Runnable afterEach) {
 		this.source = source;
 		this.afterEach = afterEach;
 		this.publisher = publisher;
@@ -71,10 +71,10 @@ final class LeadershipEvents implements Candidate.Listeners {
 		this.current = delivery;
 		logger.info(message);
 		try {
-			this.publisher.publishEvent(delivery.event());
+			this.publisher.accept(delivery.event());
 		}
 		catch (RuntimeException | Error ex) {
-			logger.error("A listener of " + delivery.event().getClass().getSimpleName() + " failed", ex);
+			LeadershipPublisher.log(delivery.event(), ex);
 		}
 		delivery.done().complete(true);
 		this.afterEach.run();

@@ -11,8 +11,6 @@ import io.macula.gossip.leader.job.JobGate;
 import io.macula.gossip.support.ListenerWatch;
 import io.macula.gossip.support.ServiceInternals;
 
-import org.springframework.context.ApplicationEventPublisher;
-
 /**
  * Lets a standalone instance lead from its creation until it stops. Thread-safe.
  */
@@ -32,12 +30,12 @@ final class StandaloneRunner implements LeadershipRunner {
 	private boolean running;
 
 	StandaloneRunner(Leadership source, GossipClusterService cluster, boolean candidate,
-			ApplicationEventPublisher publisher) {
+			LeadershipPublisher publisher) {
 		this.cluster = cluster;
 		this.candidate = candidate;
 		this.leading = candidate;
 		ListenerWatch watch = ServiceInternals.of(cluster).watchListeners("leadership events");
-		this.events = new LeadershipEvents(source, (event) -> watch.run(() -> publisher.publishEvent(event)), () -> {
+		this.events = new LeadershipEvents(source, (event) -> watch.run(() -> publisher.publish(event)), () -> {
 		});
 	}
 

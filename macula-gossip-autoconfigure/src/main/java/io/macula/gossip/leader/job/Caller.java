@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.GossipEvent;
 import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.support.DeliveredEvent;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -69,8 +70,7 @@ public enum Caller {
 				: StackWalker.getInstance().walk((frames) -> read(frames.iterator()));
 		call.setUserAttribute(ATTRIBUTE, caller);
 		if (caller == CLUSTER) {
-			call.setUserAttribute(DISPATCHER, StackWalker.getInstance()
-				.walk((frames) -> frames.anyMatch((frame) -> frame.getClassName().equals(DISPATCHER))));
+			call.setUserAttribute(DISPATCHER, DeliveredEvent.current());
 		}
 		return caller;
 	}
@@ -80,7 +80,20 @@ public enum Caller {
 	 * other thread may be an event loop.
 	 */
 	static boolean isMembershipListener(ProxyMethodInvocation call) {
-		return of(call) == CLUSTER && Boolean.TRUE.equals(call.getUserAttribute(DISPATCHER));
+		return of(call) == CLUSTER && call.getUserAttribute(DISPATCHER) != null;
+	}
+
+	/**
+	 * Return the membership event that a call is for: its argument, or else the one that
+	 * its thread was delivering.
+	 */
+	static @Nullable GossipEvent eventOf(ProxyMethodInvocation call) {
+		for (Object argument : call.getArguments()) {
+			if (argument instanceof GossipEvent event) {
+				return event;
+			}
+		}
+		return isMembershipListener(call) ? (GossipEvent) call.getUserAttribute(DISPATCHER) : null;
 	}
 
 	private static Caller read(Iterator<StackWalker.StackFrame> frames) {

@@ -9,6 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
@@ -76,6 +78,15 @@ public final class JobCalls {
 		ListenerMethod listener = job.listener();
 		NodeDown down = (listener != null && caller == Caller.CLUSTER) ? listener.departureIn(call.getArguments())
 				: null;
+		// The other node is alive, and the election may not know yet that this one has
+		// left
+		if (Caller.eventOf(call) instanceof NodeDownEvent event && event.getReason() == NodeDownReason.STOPPED
+				&& (down != null || this.jobs.isElectedIn(event.getCluster()))) {
+			return invoke(job, caller, call, () -> {
+				this.jobs.skipForOwnStop(job);
+				return false;
+			});
+		}
 		if (down != null) {
 			return invoke(job, caller, call, () -> this.jobs.begin(job, down, () -> resume(job, caller, call)));
 		}

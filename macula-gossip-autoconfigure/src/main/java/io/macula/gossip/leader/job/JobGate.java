@@ -30,6 +30,13 @@ public interface JobGate {
 	}
 
 	/**
+	 * Return whether this instance can lead only while its node in a cluster runs.
+	 */
+	default boolean isElectedIn(String cluster) {
+		return false;
+	}
+
+	/**
 	 * If the leader's link has just closed, wait until it is known whether the leader has
 	 * ended.
 	 */

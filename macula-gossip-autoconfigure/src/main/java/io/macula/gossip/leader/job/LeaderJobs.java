@@ -70,6 +70,18 @@ public final class LeaderJobs {
 		this.gate.get().awaitLostLeader();
 	}
 
+	boolean isElectedIn(String cluster) {
+		return this.gate.get().isElectedIn(cluster);
+	}
+
+	/**
+	 * Count a call for a {@code STOPPED} event, which no instance has to make.
+	 */
+	void skipForOwnStop(Job job) {
+		this.skipped.increment();
+		debug("Skipped %s, because its event only reports that this node has stopped", job);
+	}
+
 	long skipped() {
 		return this.skipped.sum();
 	}

@@ -5,7 +5,6 @@ import java.util.List;
 
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.NodeDownEvent;
-import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.reactive.ReactiveMethod;
 import org.jspecify.annotations.Nullable;
@@ -41,12 +40,10 @@ record ListenerMethod(boolean impliesNodeDown, boolean async) {
 	}
 
 	/**
-	 * Return the departure that a call is for. When this node stops, the others are only
-	 * reported as down.
+	 * Return the departure that a call is for.
 	 */
 	@Nullable NodeDown departureIn(@Nullable Object[] arguments) {
-		if (arguments.length > 0 && arguments[0] instanceof NodeDownEvent event
-				&& event.getReason() != NodeDownReason.STOPPED) {
+		if (arguments.length > 0 && arguments[0] instanceof NodeDownEvent event) {
 			return new NodeDown(event, () -> event.getSource() != null
 					&& event.getSource().getConnected().contains(event.getNode().name()));
 		}

@@ -20,9 +20,8 @@ class LeadershipEventsTests {
 	void blockedListenerShouldBeReportedWithItsClassAndEvent() {
 		SimpleApplicationEventMulticaster multicaster = new SimpleApplicationEventMulticaster();
 		multicaster.addApplicationListener(this::block);
-		LeadershipEvents events = new LeadershipEvents(mock(Leadership.class),
-				(event) -> multicaster.multicastEvent((ApplicationEvent) event), () -> {
-				});
+		LeadershipEvents events = new LeadershipEvents(mock(Leadership.class), multicaster::multicastEvent, () -> {
+		});
 		try {
 			events.publish(false);
 			Awaitility.await().until(() -> this.released.getNumberOfDependents() > 0);

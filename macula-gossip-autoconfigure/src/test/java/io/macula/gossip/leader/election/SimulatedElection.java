@@ -489,6 +489,11 @@ final class SimulatedElection {
 		}
 
 		@Override
+		public String clusterName() {
+			return "default";
+		}
+
+		@Override
 		public void awaitLostLeader() {
 			// The real implementation blocks until a disconnected leader reconnects or is
 			// considered down. The simulation has no threads to block, so it queues the

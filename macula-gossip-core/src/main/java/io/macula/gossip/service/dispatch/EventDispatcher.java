@@ -18,6 +18,7 @@ import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
+import io.macula.gossip.support.DeliveredEvent;
 import io.macula.gossip.support.ListenerWatch;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -175,7 +176,7 @@ public final class EventDispatcher {
 				GossipEvent event = this.queue.poll();
 				if (event != null) {
 					this.awaitListeners.run();
-					deliver(event);
+					DeliveredEvent.deliver(event, this::deliver);
 					continue;
 				}
 				synchronized (this.monitor) {

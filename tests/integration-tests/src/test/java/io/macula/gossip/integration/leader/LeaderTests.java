@@ -26,6 +26,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
 import org.springframework.integration.endpoint.AbstractEndpoint;
 import org.springframework.integration.leader.event.AbstractLeaderEvent;
 
@@ -126,6 +127,13 @@ class LeaderTests {
 
 		RoleMember roleMember() {
 			return new RoleMember();
+		}
+
+		/** Must keep the events from neither the endpoint nor the other listener. */
+		@Order(0)
+		@EventListener(AbstractLeaderEvent.class)
+		void fail() {
+			throw new IllegalStateException("The listener failed");
 		}
 
 		@EventListener
