@@ -75,7 +75,8 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor {
 				evictions.subscribed().run();
 			}
 		}
-		return (result != null) ? ReactiveTransactions.follow(result, evictions::subscribed) : null;
+		return (result != null) ? ReactiveTransactions.follow(result, evictions::subscribed, evictions::sendEarly)
+				: null;
 	}
 
 	private boolean isReactiveWrite(MethodInvocation invocation) {

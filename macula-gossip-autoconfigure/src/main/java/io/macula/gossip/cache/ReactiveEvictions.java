@@ -38,6 +38,17 @@ final class ReactiveEvictions implements Executor {
 	}
 
 	/**
+	 * Send the evictions, and keep them for the end of the transaction too.
+	 */
+	void sendEarly() {
+		List<Runnable> sends;
+		synchronized (this) {
+			sends = List.copyOf(this.held);
+		}
+		sends.forEach(Runnable::run);
+	}
+
+	/**
 	 * An eviction may be another subscriber's, so it is kept until the last one ends.
 	 */
 	private void ended() {

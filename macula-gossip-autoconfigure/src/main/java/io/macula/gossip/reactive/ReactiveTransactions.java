@@ -1,14 +1,18 @@
 package io.macula.gossip.reactive;
 
+import java.lang.reflect.Method;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
 
 /**
  * Defers work to the end of a subscriber's transaction. Needs Reactor and Spring's
@@ -24,7 +28,7 @@ public final class ReactiveTransactions {
 	 * @param action the action, which does not run if the outcome is unknown
 	 */
 	public static Mono<Void> afterCommit(Runnable action) {
-		return register(() -> action, AfterCommit::new);
+		return register(() -> action, (committed) -> List.of(new AfterCommit(committed)));
 	}
 
 	/**
@@ -32,22 +36,26 @@ public final class ReactiveTransactions {
 	 * @param result the result, of a reactive type
 	 * @param subscribed called for each subscription. What it returns runs when the
 	 * transaction ends, or at once if there is none.
+	 * @param committed also runs after a commit, before the application's
+	 * {@code afterCommit} callbacks, if there are any. The end is not reported if one of
+	 * them fails.
 	 * @return a result of the same type
 	 */
-	public static Object follow(Object result, Supplier<Runnable> subscribed) {
-		Mono<Void> registration = register(subscribed, AfterEnd::new);
+	public static Object follow(Object result, Supplier<Runnable> subscribed, Runnable committed) {
+		Mono<Void> registration = register(subscribed,
+				(ended) -> List.of(new AfterEnd(ended, committed), new CallbackCheck()));
 		return ReactiveMethod.Publishers.convert(registration.thenMany(ReactiveMethod.Publishers.toFlux(result)),
 				result.getClass());
 	}
 
 	private static Mono<Void> register(Supplier<Runnable> subscribed,
-			Function<Runnable, TransactionSynchronization> synchronization) {
+			Function<Runnable, List<TransactionSynchronization>> synchronizations) {
 		return TransactionSynchronizationManager.forCurrentTransaction()
 			.onErrorComplete(NoTransactionException.class)
 			.filter((manager) -> manager.isSynchronizationActive() && manager.isActualTransactionActive())
 			.doOnSuccess((manager) -> {
 				if (manager != null) {
-					manager.registerSynchronization(synchronization.apply(subscribed.get()));
+					synchronizations.apply(subscribed.get()).forEach(manager::registerSynchronization);
 				}
 				else {
 					subscribed.get().run();
@@ -68,18 +76,46 @@ public final class ReactiveTransactions {
 
 	}
 
-	/**
-	 * Runs an action once, whatever the outcome. If an {@code afterCommit} callback
-	 * fails, Spring calls no further callback, not even {@code afterCompletion}. So this
-	 * is the first one after a commit.
-	 */
-	private static final class AfterEnd implements TransactionSynchronization, PriorityOrdered {
+	private record AfterEnd(Runnable ended, Runnable committed) implements TransactionSynchronization {
 
-		private final Mono<Void> once;
-
-		AfterEnd(Runnable action) {
-			this.once = Mono.<Void>fromRunnable(action).cache();
+		@Override
+		public Mono<Void> afterCompletion(int status) {
+			return Mono.fromRunnable(this.ended);
 		}
+
+	}
+
+	/**
+	 * If an {@code afterCommit} callback fails, Spring calls no further callback, not
+	 * even {@code afterCompletion}. So a transaction that has one gets
+	 * {@link FirstAfterCommit}. All instances are equal, so each transaction is checked
+	 * once.
+	 */
+	private record CallbackCheck() implements TransactionSynchronization {
+
+		@Override
+		public Mono<Void> beforeCompletion() {
+			return TransactionSynchronizationManager.forCurrentTransaction().doOnNext((manager) -> {
+				List<TransactionSynchronization> all = manager.getSynchronizations();
+				if (all.stream().anyMatch(CallbackCheck::hasAfterCommit)) {
+					manager.registerSynchronization(new FirstAfterCommit(all));
+				}
+			}).then();
+		}
+
+		private static boolean hasAfterCommit(TransactionSynchronization synchronization) {
+			if (synchronization instanceof AfterEnd || synchronization instanceof AfterCommit
+					|| synchronization instanceof CallbackCheck) {
+				return false;
+			}
+			Method method = ClassUtils.getMethodIfAvailable(synchronization.getClass(), "afterCommit");
+			return method == null || method.getDeclaringClass() != TransactionSynchronization.class;
+		}
+
+	}
+
+	private record FirstAfterCommit(
+			List<TransactionSynchronization> all) implements TransactionSynchronization, PriorityOrdered {
 
 		@Override
 		public int getOrder() {
@@ -88,13 +124,13 @@ public final class ReactiveTransactions {
 
 		@Override
 		public Mono<Void> afterCommit() {
-			// afterCompletion repeats a failure, and there Spring only logs it
-			return this.once.onErrorComplete();
-		}
-
-		@Override
-		public Mono<Void> afterCompletion(int status) {
-			return this.once;
+			// A failure must not skip the application's callbacks, and AfterEnd tries
+			// again
+			return Flux.fromIterable(this.all)
+				.ofType(AfterEnd.class)
+				.doOnNext((each) -> each.committed().run())
+				.then()
+				.onErrorComplete();
 		}
 
 	}

@@ -98,12 +98,21 @@ final class Database implements AutoCloseable {
 			case CANCELLATION -> Mono.fromRunnable(cancel::tryEmitEmpty).then(Mono.never());
 			default -> Mono.fromRunnable(() -> end(ending));
 		};
-		insert.then((ending == Ending.FAILED_CALLBACK) ? FailingReactiveCallback.register() : Mono.empty())
+		insert.then((ending == Ending.FAILED_CALLBACK) ? afterCommit(new FailingCallback()::afterCommit) : Mono.empty())
 			.then(work)
 			.then(end)
 			.as(TransactionalOperator.create(new R2dbcTransactionManager(connections))::transactional)
 			.takeUntilOther(cancel.asMono())
 			.block();
+	}
+
+	/**
+	 * Add a callback to the subscriber's transaction.
+	 */
+	static Mono<Void> afterCommit(Runnable action) {
+		return org.springframework.transaction.reactive.TransactionSynchronizationManager.forCurrentTransaction()
+			.doOnNext((manager) -> manager.registerSynchronization(new ReactiveCallback(action)))
+			.then();
 	}
 
 	private void end(Ending ending) {
@@ -151,18 +160,12 @@ final class Database implements AutoCloseable {
 
 	}
 
-	private static final class FailingReactiveCallback
-			implements org.springframework.transaction.reactive.TransactionSynchronization {
-
-		static Mono<Void> register() {
-			return org.springframework.transaction.reactive.TransactionSynchronizationManager.forCurrentTransaction()
-				.doOnNext((manager) -> manager.registerSynchronization(new FailingReactiveCallback()))
-				.then();
-		}
+	private record ReactiveCallback(
+			Runnable action) implements org.springframework.transaction.reactive.TransactionSynchronization {
 
 		@Override
 		public Mono<Void> afterCommit() {
-			return Mono.error(new IllegalStateException("The callback failed"));
+			return Mono.fromRunnable(this.action);
 		}
 
 	}

@@ -20,6 +20,7 @@ import io.macula.gossip.event.ReactiveClusterEventPublisher;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,12 +122,27 @@ class TransactionEndingContractTests {
 		run(access, ending, () -> {
 			shop.evict(key);
 			meanwhile.run();
-		}, () -> shop.evictLater(key).then(Mono.fromRunnable(meanwhile)));
+		}, () -> shop.evictLater(key)
+			.then(new TransactionalEventPublisher(this.sender).publishEvent(key))
+			.then(Mono.fromRunnable(meanwhile)));
 		assertThat(inside).as("evictions sent inside the transaction").hasValue(0);
 		assertThat(Changes.sent(this.sender) - before).as("evictions sent").isOne();
 		assertThat(cache(this.sender).get(key)).isNull();
 		Awaitility.await().until(() -> cache(this.receiver).get(key) == null);
 		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	@Test
+	void entryThatIsReadDuringAReactiveCallbackShouldBeEvicted() {
+		UUID key = UUID.randomUUID();
+		List<Cache> caches = List.of(cache(this.sender), cache(this.receiver));
+		this.database.withR2dbc(Ending.COMMIT,
+				this.sender.getBean(Shop.class).evictLater(key).then(Database.afterCommit(() -> {
+					this.cluster.settle();
+					caches.forEach((cache) -> cache.put(key, "old"));
+				})));
+		assertThat(this.database.takeRow()).isTrue();
+		Awaitility.await().untilAsserted(() -> assertThat(caches).allMatch((cache) -> cache.get(key) == null));
 	}
 
 	private void run(Access access, Ending ending, Runnable work, Supplier<Mono<Void>> reactiveWork) {
