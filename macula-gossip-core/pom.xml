@@ -188,6 +188,7 @@
 						<include>io/macula/gossip/service/*.java</include>
 					</sourceFileIncludes>
 					<sourceFileExcludes>
+						<exclude>**/MaskedMetadata.java</exclude>
 						<exclude>**/service/DistinctClusters.java</exclude>
 						<exclude>**/service/ObservedMessages.java</exclude>
 						<exclude>**/service/ServiceHooks.java</exclude>

@@ -101,6 +101,16 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 	}
 
 	/**
+	 * Describe this node, with the credentials in its metadata masked.
+	 */
+	@Override
+	public String toString() {
+		return "GossipNode[name=%s, state=%s, address=%s, discoveredAt=%s, connectedAt=%s, lastHeardAt=%s, lastError=%s, metadata=%s, application=%s, ready=%s]"
+			.formatted(this.name, this.state, this.address, this.discoveredAt, this.connectedAt, this.lastHeardAt,
+					this.lastError, MaskedMetadata.of(this.metadata), this.application, this.ready);
+	}
+
+	/**
 	 * Builder for a {@link GossipNode}. Not thread-safe.
 	 */
 	public static final class Builder {

@@ -16,6 +16,7 @@ import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.GossipStatus;
+import io.macula.gossip.MaskedMetadata;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.ServiceMetadata;

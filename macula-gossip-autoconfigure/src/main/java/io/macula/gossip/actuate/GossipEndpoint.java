@@ -17,6 +17,7 @@ import io.macula.gossip.GossipNode;
 import io.macula.gossip.GossipPeer;
 import io.macula.gossip.GossipRefusal;
 import io.macula.gossip.GossipStatus;
+import io.macula.gossip.MaskedMetadata;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.cache.CacheCoverage;
 import io.macula.gossip.support.Mocks;

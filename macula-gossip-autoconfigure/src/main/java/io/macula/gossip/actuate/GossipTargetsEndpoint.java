@@ -12,6 +12,7 @@ import java.util.TreeMap;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
+import io.macula.gossip.MaskedMetadata;
 import io.macula.gossip.cloud.NodeAddresses;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 import io.macula.gossip.GossipNode;
+import io.macula.gossip.MaskedMetadata;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.net.ServiceAddresses;
 
@@ -92,6 +93,15 @@ public record GossipServiceInstance(String instanceId, String serviceId, URI uri
 	@Override
 	public Map<String, String> getMetadata() {
 		return this.metadata;
+	}
+
+	/**
+	 * Describe this instance, with the credentials in its metadata masked.
+	 */
+	@Override
+	public String toString() {
+		return "GossipServiceInstance[instanceId=%s, serviceId=%s, uri=%s, metadata=%s]".formatted(this.instanceId,
+				this.serviceId, this.uri, MaskedMetadata.of(this.metadata));
 	}
 
 }

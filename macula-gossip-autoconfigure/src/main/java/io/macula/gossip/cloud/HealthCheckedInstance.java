@@ -1,5 +1,9 @@
 package io.macula.gossip.cloud;
 
+import java.util.Objects;
+
+import io.macula.gossip.MaskedMetadata;
+
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 
@@ -24,6 +28,13 @@ public final class HealthCheckedInstance extends DefaultServiceInstance {
 	@Override
 	public String getScheme() {
 		return isSecure() ? "https" : "http";
+	}
+
+	@Override
+	public String toString() {
+		return new DefaultServiceInstance(getInstanceId(), getServiceId(), getHost(), getPort(), isSecure(),
+				MaskedMetadata.of(Objects.requireNonNull(getMetadata())))
+			.toString();
 	}
 
 }
