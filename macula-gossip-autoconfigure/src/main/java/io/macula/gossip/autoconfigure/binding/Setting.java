@@ -58,6 +58,15 @@ record Setting(ConfigurationProperty property, String text, Bindable<?> target) 
 		return "'%s'%s".formatted(property.getName(), (origin != null) ? " (set in " + origin + ")" : "");
 	}
 
+	/**
+	 * Return a sentence on how to read a key from a file.
+	 * @param shortName the key's property, without the prefix
+	 */
+	static String keyFileAdvice(String shortName) {
+		return "To read the key from a file, remove this setting, set spring.config.import=configtree:/run/secrets/ or another directory, and name the file there '%s.%s'."
+			.formatted(PREFIX, shortName);
+	}
+
 	boolean isKey() {
 		return isKey(this.property.getName());
 	}

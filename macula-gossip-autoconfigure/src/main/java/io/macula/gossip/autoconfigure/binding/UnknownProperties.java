@@ -2,8 +2,6 @@ package io.macula.gossip.autoconfigure.binding;
 
 import java.beans.PropertyDescriptor;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +32,7 @@ final class UnknownProperties {
 
 	private static final String METADATA = "metadata";
 
-	private static final Pattern NOT_A_LETTER = Pattern.compile("[^a-z]");
+	private static final Pattern KEY_FILE = Pattern.compile("(secrets?|cookies?)(key)?(file|path|location).*");
 
 	private static final Pattern KEY_IN_NAME = Pattern.compile("(.*?(?:secret|cookie)).+");
 
@@ -118,22 +116,23 @@ final class UnknownProperties {
 	 * variable's name arrives as one word, such as {@code maculagossipsecret}.
 	 */
 	private Optional<String> realNameIn(ConfigurationPropertyName name, boolean variables) {
-		String text = letters(name.toString());
+		String text = SimilarNames.letters(name.toString());
 		if (!text.contains("macula") && !text.contains("gossip")) {
 			return Optional.empty();
 		}
-		if (name.getNumberOfElements() == 1 && text.startsWith(letters(PREFIX + METADATA))) {
+		if (name.getNumberOfElements() == 1 && text.startsWith(SimilarNames.letters(PREFIX + METADATA))) {
 			return Optional.of(METADATA);
 		}
 		return this.known.keySet()
 			.stream()
-			.filter((real) -> text.endsWith(letters(real)))
-			.filter((real) -> isMistypedPrefix(text.substring(0, text.length() - letters(real).length()), variables))
+			.filter((real) -> text.endsWith(SimilarNames.letters(real)))
+			.filter((real) -> isMistypedPrefix(text.substring(0, text.length() - SimilarNames.letters(real).length()),
+					variables))
 			.findFirst();
 	}
 
 	private static boolean isMistypedPrefix(String typed, boolean variables) {
-		String prefix = letters(PREFIX);
+		String prefix = SimilarNames.letters(PREFIX);
 		if (typed.endsWith(prefix)) {
 			return typed.equals(prefix) || typed.equals("spring" + prefix);
 		}
@@ -164,29 +163,24 @@ final class UnknownProperties {
 			text = key.group(1);
 			subject = "that starts with '" + text + "'";
 		}
-		return "Unknown property %s is ignored. Did you mean '%s'?".formatted(subject,
-				PREFIX + realNameIn(name, false).orElse(nearest(text)));
-	}
-
-	private String nearest(String name) {
-		String typed = letters(name.replaceFirst("^(spring\\.)?[^.]+\\.(gos[^.]*\\.)?", ""));
-		return Collections.min(this.known.keySet(), Comparator.<String>comparingInt((real) -> difference(typed, real))
-			.thenComparingInt((real) -> EditDistance.between(typed, letters(real))));
+		return "Unknown property %s is ignored.%s".formatted(subject, advice(name, text).map(" "::concat).orElse(""));
 	}
 
 	/**
-	 * Return the distance between a typed name and a real one, 0 being closest. The typed
-	 * name may omit the real name's group, or have a suffix such as a map key.
+	 * Return a sentence on what to use instead of an unknown name.
+	 * @param text the part of the name that contains no key
 	 */
-	private static int difference(String typed, String real) {
-		String whole = letters(real);
-		String last = letters(real.substring(real.lastIndexOf('.') + 1));
-		int asPrefix = EditDistance.between(typed.substring(0, Math.min(typed.length(), whole.length())), whole) + 1;
-		return Math.min(Math.min(EditDistance.between(typed, whole), EditDistance.between(typed, last) + 1), asPrefix);
-	}
-
-	private static String letters(String name) {
-		return NOT_A_LETTER.matcher(name).replaceAll("");
+	private Optional<String> advice(ConfigurationPropertyName name, String text) {
+		String typed = SimilarNames.letters(text.replaceFirst("^(spring\\.)?[^.]+\\.(gos[^.]*\\.)?", ""));
+		if (typed.equals("callback")) {
+			// An option of macula_cluster_gossip
+			return Optional.of("Use an @EventListener method or a GossipListener bean.");
+		}
+		boolean file = KEY_FILE.matcher(SimilarNames.letters(name.toString())).find();
+		return realNameIn(name, false)
+			.or(() -> SimilarNames.nearest(KEY_FILE.matcher(typed).replaceFirst("$1"), realNames()))
+			.map((real) -> (file && Setting.isKey(Setting.PREFIX.append(real))) ? Setting.keyFileAdvice(real)
+					: "Did you mean '%s'?".formatted(PREFIX + real));
 	}
 
 }

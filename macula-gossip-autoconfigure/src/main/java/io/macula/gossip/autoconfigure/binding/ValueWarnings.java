@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,13 @@ final class ValueWarnings {
 	 */
 	private static final Pattern UNRESOLVED_KEY = Pattern.compile(
 			"(?s)[\"']?(\\{cipher}.+|<n/a>|ENC\\(.+\\)|(sm://|sm@|vault:|aws-secretsmanager:).+|@Microsoft\\.KeyVault\\(.+\\)|\\$\\{[^}]*[@/][^}]*}|@[\\w.-]+@|#\\{.+}|\\{\\{.+}}|\\(\\(.+\\)\\))[\"']?");
+
+	/**
+	 * Only the text decides, because a key must not reach the file system. A Base64 key
+	 * can start with a slash too.
+	 */
+	private static final Pattern PATH = Pattern
+		.compile("(?is)[\"']?((file|classpath):.*|(?=.*secret)(/|[a-z]:[/\\\\]|\\\\\\\\)[^+=]*)");
 
 	private static final Pattern QUOTED = Pattern.compile("([\"']).+\\1");
 
@@ -53,6 +61,13 @@ final class ValueWarnings {
 			problems.add(
 					"was not decrypted or resolved, so the text in the configuration is the key. Add the decryptor or secret provider, and change the key on every node if that text is not secret.");
 		}
+		else if (setting.isKey() && keysIn(text).anyMatch(PATH.asMatchPredicate())) {
+			problems.add("looks like the path of a file. The file is not read, so the path itself is the key. "
+					+ Setting.keyFileAdvice(setting.shortName()));
+		}
+		if (setting.isKey()) {
+			addEncodingProblem(text, problems);
+		}
 		if (OTHER_VARIABLE_SYNTAX.matcher(text).matches()) {
 			problems.add(
 					"looks like a variable that was not expanded, and is used as literal text. Spring expands only ${NAME}.");
@@ -81,10 +96,33 @@ final class ValueWarnings {
 	private static boolean isUnresolvedKey(Setting setting) {
 		String raw = setting.property().getValue().toString();
 		// Spring reads ${sm://name} as the variable sm with the default //name
-		return Stream.concat(Stream.of(setting.text()), Stream.of(setting.text().split(",")))
-			.map(String::strip)
-			.anyMatch((key) -> UNRESOLVED_KEY.matcher(key).matches()
-					|| (key.startsWith("//") && raw.contains(":" + key + "}")));
+		return keysIn(setting.text()).anyMatch((key) -> UNRESOLVED_KEY.matcher(key).matches()
+				|| (key.startsWith("//") && raw.contains(":" + key + "}")));
+	}
+
+	private static Stream<String> keysIn(String text) {
+		return Stream.concat(Stream.of(text), Stream.of(text.split(","))).map(String::strip);
+	}
+
+	private static void addEncodingProblem(String key, List<String> problems) {
+		String advice = " Change to an ASCII key on every node, such as the output of 'openssl rand -hex 32'.";
+		if (key.contains("\uFFFD")) {
+			problems.add(
+					"is not ASCII, and characters were lost because it was read in the wrong encoding, as on a host without a UTF-8 locale. Different keys can then be equal."
+							+ advice);
+		}
+		else if (IntStream.range(0, key.length()).anyMatch((i) -> key.charAt(i) > 127 && !isOuterWhitespace(key, i))) {
+			problems.add(
+					"is not ASCII, so the key depends on the encoding in which it is read. A host with another locale, or one that reads it from a .properties file, may be unable to join."
+							+ advice);
+		}
+	}
+
+	/**
+	 * Such a character has a warning of its own.
+	 */
+	private static boolean isOuterWhitespace(String key, int index) {
+		return (index == 0 || index == key.length() - 1) && whitespace(key.charAt(index)) != null;
 	}
 
 	private static void addKeyProblems(String key, List<String> problems) {
