@@ -24,6 +24,20 @@ public final class SocketErrors {
 		return describe(error, System.getProperty("os.name", ""));
 	}
 
+	/**
+	 * Describe the failure to send a datagram. Linux reports one that its firewall drops
+	 * with {@code EPERM}, for which Java has no exception type.
+	 * @param error the error
+	 * @param port the destination port
+	 * @return the description, without a final full stop
+	 */
+	public static String describeSend(IOException error, int port) {
+		String description = describe(error);
+		return description.contains("Operation not permitted") ? description
+				+ " (likely cause: this machine's firewall drops it; allow outgoing UDP to port " + port + ")"
+				: description;
+	}
+
 	static String describe(IOException error, String operatingSystem) {
 		String message = Objects.requireNonNullElse(error.getMessage(), error.getClass().getSimpleName());
 		boolean noRoute = error instanceof NoRouteToHostException || message.contains("No route to host");

@@ -81,7 +81,7 @@ final class Candidate {
 		this.lostLeaders = new LostLeaders(logger);
 		this.log = new ElectionLog(logger);
 		this.pauseCheck = new PauseCheck(settings.minPause());
-		this.warnings = new ElectionWarnings(settings.minimumNodes(), logger);
+		this.warnings = new ElectionWarnings(settings, logger);
 		this.missedRunTracker = new MissedRunTracker(this.jobs, logger);
 	}
 
@@ -118,7 +118,7 @@ final class Candidate {
 		}
 		this.log.leaderIs((election != null) ? election.leader(now) : null);
 		if (election != null && active) {
-			this.warnings.check(election, now);
+			this.warnings.check(election, view.cluster()::hasPeers, now);
 			this.missedRunTracker.check(election, now);
 		}
 		else {

@@ -29,6 +29,8 @@ final class ElectionWarnings {
 
 	private final int minimumNodes;
 
+	private final Duration initialDelay;
+
 	private final Log logger;
 
 	private @Nullable Set<NodeName> leaders;
@@ -39,8 +41,9 @@ final class ElectionWarnings {
 
 	private volatile List<String> current = List.of();
 
-	ElectionWarnings(int minimumNodes, Log logger) {
-		this.minimumNodes = minimumNodes;
+	ElectionWarnings(ElectionSettings settings, Log logger) {
+		this.minimumNodes = settings.minimumNodes();
+		this.initialDelay = settings.initialDelay();
 		this.logger = logger;
 	}
 
@@ -53,7 +56,7 @@ final class ElectionWarnings {
 		this.current = List.of();
 	}
 
-	void check(Election election, long now) {
+	void check(Election election, BooleanSupplier hasPeers, long now) {
 		Set<NodeName> leaders = election.leaders(now).collect(Collectors.toCollection(TreeSet::new));
 		leadersAre(leaders, now);
 		// Some followers report the previous leader for a while
@@ -65,7 +68,7 @@ final class ElectionWarnings {
 		}
 		if (leaders.isEmpty() && now - this.since >= NO_LEADER.toNanos()) {
 			report("This application has had no leader for %d s, so its @LeaderOnly methods do not run: %s"
-				.formatted(NO_LEADER.toSeconds(), whyNoLeader(election)));
+				.formatted(NO_LEADER.toSeconds(), whyNoLeader(election, hasPeers)));
 		}
 	}
 
@@ -97,13 +100,13 @@ final class ElectionWarnings {
 		}
 	}
 
-	private String whyNoLeader(Election election) {
+	private String whyNoLeader(Election election, BooleanSupplier hasPeers) {
 		List<NodeName> silent = election.unconfirmedPeers();
 		if (!silent.isEmpty()) {
 			return "%s do not respond to the election. Check their logs and load.".formatted(silent);
 		}
 		if (!election.hasListened()) {
-			return "this instance is still waiting for the others. Check the peers at the gossip endpoint.";
+			return whyWaiting(hasPeers.getAsBoolean());
 		}
 		if (election.reach() < this.minimumNodes) {
 			return "%d candidate(s) are connected, but macula.gossip.leader.minimum-nodes is %d. Start more instances, or lower the minimum."
@@ -114,6 +117,15 @@ final class ElectionWarnings {
 				? "%s is next, but has too few votes. Check the network between the instances, and that all have the same macula.gossip.leader.minimum-nodes."
 					.formatted(preferred)
 				: "no candidate that could lead is ready. Check the readiness of the instances.";
+	}
+
+	private String whyWaiting(boolean hasPeers) {
+		String reason = "this instance is still waiting for the others.";
+		if (!hasPeers || this.initialDelay.compareTo(NO_LEADER) >= 0) {
+			reason += " It waits for two intervals (%d s), or longer while nodes are connecting. Lower macula.gossip.interval to elect a leader sooner."
+				.formatted(this.initialDelay.toSeconds());
+		}
+		return hasPeers ? reason + " Check the peers at the gossip endpoint." : reason;
 	}
 
 	/**

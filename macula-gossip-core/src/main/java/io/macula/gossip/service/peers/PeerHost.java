@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 import io.macula.gossip.GossipPeer;
 import org.jspecify.annotations.Nullable;
@@ -126,12 +127,24 @@ final class PeerHost {
 
 	/**
 	 * Return whether an address belongs to this host, and this node can send to one of
-	 * the host's addresses in the other family.
+	 * the host's addresses in the other family. This node's own address says nothing
+	 * about another node, so it counts only if the host may be this node alone.
 	 */
-	boolean hasWorkingAlternative(InetSocketAddress address, Map<InetSocketAddress, String> sendFailures) {
+	boolean hasWorkingAlternative(InetSocketAddress address, Map<InetSocketAddress, String> sendFailures,
+			Predicate<InetSocketAddress> isSelf) {
 		Set<InetSocketAddress> all = this.addresses;
-		return all.contains(address) && all.stream()
-			.anyMatch((other) -> isIpv4(other) != isIpv4(address) && !sendFailures.containsKey(other));
+		if (!all.contains(address)) {
+			return false;
+		}
+		Map<Boolean, List<InetSocketAddress>> families = all.stream()
+			.collect(Collectors.partitioningBy(PeerHost::isIpv4));
+		// This node need not know its own address in a family that it cannot use
+		boolean alone = families.values()
+			.stream()
+			.allMatch((family) -> family.stream().allMatch(isSelf) || family.stream().noneMatch(isSelf));
+		return all.stream()
+			.anyMatch((other) -> isIpv4(other) != isIpv4(address) && !sendFailures.containsKey(other)
+					&& (alone || !isSelf.test(other)));
 	}
 
 	private static boolean isIpv4(InetSocketAddress address) {
@@ -142,14 +155,18 @@ final class PeerHost {
 	 * Describe this host and its last error.
 	 * @param sendFailures the error of the last announcement to each address where
 	 * sending failed
+	 * @param isSelf tests for this node's own addresses
 	 * @param inPod whether this node runs in Kubernetes
 	 * @param linked whether any other node is up
 	 */
-	GossipPeer describe(Map<InetSocketAddress, String> sendFailures, boolean inPod, boolean linked) {
-		return new GossipPeer(this.peer.text(), List.copyOf(this.addresses), lastError(sendFailures, inPod, linked));
+	GossipPeer describe(Map<InetSocketAddress, String> sendFailures, Predicate<InetSocketAddress> isSelf, boolean inPod,
+			boolean linked) {
+		return new GossipPeer(this.peer.text(), List.copyOf(this.addresses),
+				lastError(sendFailures, isSelf, inPod, linked));
 	}
 
-	private @Nullable String lastError(Map<InetSocketAddress, String> sendFailures, boolean inPod, boolean linked) {
+	private @Nullable String lastError(Map<InetSocketAddress, String> sendFailures, Predicate<InetSocketAddress> isSelf,
+			boolean inPod, boolean linked) {
 		if (this.unresolved && this.responded && inPod) {
 			return "the name no longer resolves, as when its service has no pod";
 		}
@@ -161,7 +178,7 @@ final class PeerHost {
 		for (InetSocketAddress address : this.addresses) {
 			String failure = sendFailures.get(address);
 			if (failure != null) {
-				if (!hasWorkingAlternative(address, sendFailures)) {
+				if (!hasWorkingAlternative(address, sendFailures, isSelf)) {
 					return failure;
 				}
 				inOneFamily = "%s, but only over %s".formatted(failure, isIpv4(address) ? "IPv4" : "IPv6");

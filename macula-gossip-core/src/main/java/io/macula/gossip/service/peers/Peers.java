@@ -108,7 +108,7 @@ public final class Peers {
 		for (SourcedPeers source : this.sources) {
 			for (PeerHost host : source.hosts()) {
 				if (host.review(this.isSelf, this.inPod, now)) {
-					overdue.add(host.describe(this.failures, this.inPod, this.linked.getAsBoolean()));
+					overdue.add(host.describe(this.failures, this.isSelf, this.inPod, this.linked.getAsBoolean()));
 				}
 			}
 		}
@@ -201,7 +201,7 @@ public final class Peers {
 	public boolean tolerate(InetSocketAddress target, String failure) {
 		boolean tolerated = this.sources.stream()
 			.flatMap((source) -> source.hosts().stream())
-			.anyMatch((host) -> host.hasWorkingAlternative(target, this.failures));
+			.anyMatch((host) -> host.hasWorkingAlternative(target, this.failures, this.isSelf));
 		if (tolerated && this.noticed.compareAndSet(false, true)) {
 			this.notice.set("announcing to the peer '%s' in its other address family, because sending to %s failed: %s"
 				.formatted(target.getHostString(), target.getAddress().getHostAddress(), failure));
@@ -218,7 +218,8 @@ public final class Peers {
 
 	public List<GossipPeer> list() {
 		return this.sources.stream()
-			.flatMap((source) -> source.list(this.failures, this.inPod, this.linked.getAsBoolean()).stream())
+			.flatMap((source) -> source.list(this.failures, this.isSelf, this.inPod, this.linked.getAsBoolean())
+				.stream())
 			.toList();
 	}
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipPeer;
@@ -96,12 +97,14 @@ public final class SourcedPeers {
 	 * Describe the hosts, and any errors of the source.
 	 * @param sendFailures the error of the last announcement to each address where
 	 * sending failed
+	 * @param isSelf tests for this node's own addresses
 	 * @param inPod whether this node runs in Kubernetes
 	 * @param linked whether any other node is up
 	 */
-	List<GossipPeer> list(Map<InetSocketAddress, String> sendFailures, boolean inPod, boolean linked) {
+	List<GossipPeer> list(Map<InetSocketAddress, String> sendFailures, Predicate<InetSocketAddress> isSelf,
+			boolean inPod, boolean linked) {
 		List<GossipPeer> described = new ArrayList<>();
-		this.hosts.values().forEach((host) -> described.add(host.describe(sendFailures, inPod, linked)));
+		this.hosts.values().forEach((host) -> described.add(host.describe(sendFailures, isSelf, inPod, linked)));
 		described.addAll(this.failures);
 		return described;
 	}

@@ -41,6 +41,8 @@ final class Announcer {
 
 	private final Predicate<InetSocketAddress> isSelf;
 
+	private final int groupPort;
+
 	private final IntSupplier linkPort;
 
 	private final Diagnosis diagnosis;
@@ -71,7 +73,8 @@ final class Announcer {
 		this.format = settings.collaborators().format();
 		this.self = self;
 		this.transport = settings.transport();
-		this.isSelf = (peer) -> settings.advertised().isSelf(peer, settings.group().getPort());
+		this.groupPort = settings.group().getPort();
+		this.isSelf = (peer) -> settings.advertised().isSelf(peer, this.groupPort);
 		this.linkPort = linkPort;
 		this.diagnosis = diagnosis;
 		this.reporting = reporting;
@@ -111,7 +114,7 @@ final class Announcer {
 
 	private void send(byte[] datagram, boolean leaveMessage) {
 		for (AnnouncementChannel.Sender sender : this.channel.interfaces()) {
-			String failure = send(() -> sender.send(datagram), leaveMessage,
+			String failure = send(() -> sender.send(datagram), this.groupPort, leaveMessage,
 					(problem) -> this.diagnosis.sent(sender.binding(), problem));
 			if (failure != null) {
 				this.pollNetwork.run();
@@ -123,7 +126,7 @@ final class Announcer {
 		targets.removeIf(this.isSelf);
 		Map<InetSocketAddress, String> failures = new LinkedHashMap<>();
 		for (InetSocketAddress target : targets) {
-			String failure = send(() -> this.channel.send(target, datagram), leaveMessage,
+			String failure = send(() -> this.channel.send(target, datagram), target.getPort(), leaveMessage,
 					(problem) -> this.peers.sent(target, problem));
 			if (failure != null) {
 				failures.put(target, failure);
@@ -139,7 +142,8 @@ final class Announcer {
 	/**
 	 * Send one datagram, and return a description of the failure, if any.
 	 */
-	private @Nullable String send(Transmission transmission, boolean leaveMessage, Consumer<@Nullable String> outcome) {
+	private @Nullable String send(Transmission transmission, int port, boolean leaveMessage,
+			Consumer<@Nullable String> outcome) {
 		synchronized (this.monitor) {
 			if (this.left && !leaveMessage) {
 				return null;
@@ -153,7 +157,7 @@ final class Announcer {
 				return null;
 			}
 			catch (IOException ex) {
-				failure = SocketErrors.describe(ex);
+				failure = SocketErrors.describeSend(ex, port);
 			}
 			this.reporting.counters().count((failure != null) ? AnnouncementResult.FAILED : AnnouncementResult.SENT);
 			outcome.accept(failure);

@@ -4,6 +4,8 @@ import java.util.List;
 
 import io.macula.gossip.GossipPeer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -127,6 +129,23 @@ class PeersTests extends AbstractPeersTests {
 		this.peers.takeOverdue(0);
 		assertThat(this.peers.takeOverdue(10 * SECOND).get(0).lastError()).contains("has responded", "firewall")
 			.doesNotContain("harmless");
+	}
+
+	@ParameterizedTest
+	@CsvSource(textBlock = """
+			10.0.0.1 fd00::1 10.0.0.2 fd00::2, 10.0.0.2 fd00::2, false
+			10.0.0.1 fd00::1 10.0.0.2,         10.0.0.2,         false
+			10.0.0.1 10.0.0.2 fd00::2,         10.0.0.2 fd00::2, false
+			10.0.0.1 fd00::1 10.0.0.2 fd00::2, fd00::2,          true
+			10.0.0.1 fd00::1,                  fd00::1,          true
+			10.0.0.1 fd00::9,                  fd00::9,          true
+			""")
+	void ownAddressShouldNotExcuseAFailedSendToAnotherNode(String addresses, String failing, boolean tolerated) {
+		this.names.put("gossip", List.of(addresses.split(" ")));
+		this.peers.setLocalNode(List.of(at("10.0.0.1", 45892), at("fd00::1", 45892))::contains, false, () -> false);
+		this.peers.refresh();
+		List.of(failing.split(" ")).forEach((address) -> this.peers.sent(at(address, 45892), "unreachable"));
+		assertThat(failing.split(" ")).allMatch((address) -> failAndTolerate(address) == tolerated);
 	}
 
 	private boolean failAndTolerate(String address) {

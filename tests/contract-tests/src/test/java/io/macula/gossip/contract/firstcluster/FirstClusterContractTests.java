@@ -1,12 +1,7 @@
 package io.macula.gossip.contract.firstcluster;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -14,14 +9,10 @@ import io.macula.gossip.contract.Warnings;
 import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.RequiresBeam;
-import io.macula.gossip.testing.TestCertificates;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 @Tag("once")
 @Requires(Lan.Possible.class)
-class FirstClusterContractTests {
+class FirstClusterContractTests extends AbstractHostsContract {
 
 	private static final String UNLINKED = "keeps announcing itself";
 
@@ -52,24 +43,6 @@ class FirstClusterContractTests {
 	private static final Duration QUIET = Duration.ofSeconds(45);
 
 	private static final int MAX_LINE_LENGTH = 700;
-
-	/** The scenarios spend most of their time waiting, so they run in parallel. */
-	private final ExecutorService rows = Executors.newFixedThreadPool(12);
-
-	@TempDir
-	private static Path directory;
-
-	private static Path keyStore;
-
-	@BeforeAll
-	static void createCertificates() throws Exception {
-		keyStore = TestCertificates.create(directory).store();
-	}
-
-	@AfterEach
-	void close() {
-		this.rows.shutdownNow();
-	}
 
 	@TestFactory
 	List<DynamicTest> nodeShouldLogAdviceOnceWhenItCannotLinkToADiscoveredNode() {
@@ -188,7 +161,7 @@ class FirstClusterContractTests {
 	}
 
 	@TestFactory
-	List<DynamicTest> adviceAboutASeedShouldNameTheLikeliestCauseFirst() {
+	List<DynamicTest> adviceAboutAnnouncementsShouldNameTheLikeliestCauseFirst() {
 		String notHeadless = "1\\) the Service in macula.gossip.peers is not headless[^;]*clusterIP: None";
 		Step listThePods = (hosts) -> {
 			assertThat(hosts.first().ask("explain-self")).containsPattern(notHeadless);
@@ -214,6 +187,22 @@ class FirstClusterContractTests {
 				row("a seed that is off",
 						(hosts) -> awaitLine(hosts.start(1, "peers=seed").first(), "WARN ",
 								"has responded: check that a node")),
+				row("a firewall that drops outgoing UDP", (hosts) -> {
+					Host host = hosts.filter(1, "output", "meta l4proto udp drop").startBoth().first();
+					awaitLine(host, "WARN ", "firewall.*allow outgoing UDP to port 45892");
+					assertThat(host.ask("problems")).contains("allow outgoing UDP to port 45892");
+					hosts.network("exec", 1, "nft", "insert rule inet faults output udp dport 45892 accept")
+						.awaitLink();
+				}), row("a seed's name that includes this node, whose other node fails in both families", (hosts) -> {
+					hosts.network("add-address", 1, "fd77::1")
+						.filter(1, "output", "ip daddr 10.77.0.2 drop")
+						.filter(1, "output", "ip6 daddr fd77::2 drop");
+					awaitLine(hosts.start(1, "peers=both").first(), "WARN .*Announcing to", "not permitted");
+					assertThat(hosts.log() + hosts.first().ask("reasons")).doesNotContain("address family",
+							"only over");
+				}),
+				quiet("a seed that lists itself, with an IPv6 address that has no route",
+						(hosts) -> hosts.network("no-multicast", "all").startBoth("peers=seed").awaitLink()),
 				quiet("a seed with an IPv6 address that has no route", (hosts) -> {
 					hosts.network("no-multicast", "all").start(2).start(1, "peers=seed").awaitLink();
 					awaitLine(hosts.second(), "INFO .*'seed'", "Network is unreachable");
@@ -346,24 +335,6 @@ class FirstClusterContractTests {
 			.pollInterval(Duration.ofSeconds(1))
 			.during(time)
 			.untilAsserted(() -> assertThat(log.get()).doesNotContain(UNLINKED));
-	}
-
-	private DynamicTest row(String name, Step steps) {
-		Future<?> result = this.rows.submit(() -> {
-			try (Hosts hosts = new Hosts(Files.createTempDirectory(directory, "row"), keyStore)) {
-				steps.run(hosts);
-				System.out.println("The log of " + name + ":\n" + hosts.log());
-			}
-			return null;
-		});
-		return DynamicTest.dynamicTest(name,
-				() -> assertThat(result).as("scenario '%s' passes", name).succeedsWithin(Duration.ofMinutes(5)));
-	}
-
-	private interface Step {
-
-		void run(Hosts hosts) throws Exception;
-
 	}
 
 }

@@ -21,7 +21,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The virtual LAN of one test scenario. It has two hosts: box1 (10.77.0.1) and box2
  * (10.77.0.2). Neither host can resolve the other host's name. The name {@code seed} has
- * box2's address, and an IPv6 address without a route.
+ * box2's address, and an IPv6 address without a route. The name {@code both} has each
+ * host in both families.
  */
 final class Hosts implements AutoCloseable {
 
@@ -66,9 +67,13 @@ final class Hosts implements AutoCloseable {
 	 * {@code hosts.sh} removes the rule.
 	 */
 	Hosts filter(int host, String rule) {
+		return filter(host, "input", rule);
+	}
+
+	Hosts filter(int host, String hook, String rule) {
 		return network("exec", host, "nft",
-				"add table inet faults; add chain inet faults input { type filter hook input priority 0; }; add rule inet faults input "
-						+ rule);
+				"add table inet faults; add chain inet faults %1$s { type filter hook %1$s priority 0; }; add rule inet faults %1$s %2$s"
+					.formatted(hook, rule));
 	}
 
 	/**
@@ -134,7 +139,8 @@ final class Hosts implements AutoCloseable {
 
 	Hosts start(int host, String... settings) throws Exception {
 		Path names = Files.writeString(this.directory.resolve("hosts" + host),
-				"127.0.0.1 localhost\n10.77.0.%1$s box%1$s\n10.77.0.2 seed\nfd00::2 seed\n".formatted(host));
+				"127.0.0.1 localhost\n10.77.0.%1$s box%1$s\n10.77.0.2 seed\nfd00::2 seed\n".formatted(host)
+						+ "10.77.0.1 both\n10.77.0.2 both\nfd77::1 both\nfd77::2 both\n");
 		List<String> command = new ArrayList<>(this.lan.command(host));
 		String bundle = "-Dspring.ssl.bundle.jks.links.";
 		command.addAll(ChildProcess.java("-Xmx128m", "-XX:+UseSerialGC", "-Djdk.net.hosts.file=" + names,
@@ -170,6 +176,13 @@ final class Hosts implements AutoCloseable {
 				"gossip_peer:start(macula, {230,1,1,251}, 45892, <<\"hush\">>, {10,77,0,2}, 1).")
 			.awaitLine("ready"::equals);
 		return this;
+	}
+
+	/**
+	 * Make the Erlang node stop announcing itself. It keeps its links.
+	 */
+	void stopErlangGossip() {
+		this.others.get(this.others.size() - 1).writeLine("timer:sleep(infinity).");
 	}
 
 	private void startEpmd(int host) {

@@ -16,7 +16,9 @@ import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.SettingNames;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.test.GossipTestNetwork;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -225,6 +227,19 @@ class InMemoryFirstClusterContractTests {
 		}
 	}
 
+	@Test
+	@Tag("slow")
+	void whenALongIntervalDelaysTheLeaderShouldNameTheInterval(CapturedOutput output) {
+		try (Cluster cluster = Cluster.inMemory()) {
+			cluster.start(Application.class, "macula.gossip.leader.enabled=true", "macula.gossip.interval=30s");
+			Awaitility.await().until(() -> !lines(output, "no leader").isEmpty());
+			assertThat(lines(output, "no leader")).singleElement()
+				.asString()
+				.contains("two intervals (60 s)", "macula.gossip.interval")
+				.doesNotContain("peers");
+		}
+	}
+
 	private static String variable(String property) {
 		return property.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
 	}
@@ -264,7 +279,8 @@ class InMemoryFirstClusterContractTests {
 		return output.getAll().lines().filter((line) -> line.contains(text)).toList();
 	}
 
-	@EnableAutoConfiguration(excludeName = "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration")
+	@EnableAutoConfiguration(excludeName = { "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
+			"org.springframework.boot.autoconfigure.r2dbc.R2dbcAutoConfiguration" })
 	static class Application {
 
 	}
