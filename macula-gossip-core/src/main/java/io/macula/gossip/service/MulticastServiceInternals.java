@@ -165,7 +165,7 @@ final class MulticastServiceInternals implements ServiceInternals {
 		}
 		limitations.addAll(this.openHandlers.warnings());
 		if (current != null) {
-			limitations.addAll(current.links().warnings());
+			limitations.addAll(current.queries().warnings());
 		}
 		return limitations;
 	}

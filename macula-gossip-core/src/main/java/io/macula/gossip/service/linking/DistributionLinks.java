@@ -339,6 +339,12 @@ public final class DistributionLinks implements Links {
 	}
 
 	@Override
+	public boolean isJvm(NodeName node) {
+		NodeLink link = this.node.link(node);
+		return link != null && link.sendsMetadata();
+	}
+
+	@Override
 	public boolean isEncrypted(NodeName node) {
 		NodeLink link = this.node.link(node);
 		return link != null && link.encrypted();

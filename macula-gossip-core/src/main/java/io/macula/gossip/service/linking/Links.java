@@ -142,6 +142,11 @@ public interface Links {
 	 */
 	void attach(Consumer<LinkLayer> user);
 
+	/**
+	 * Return whether a node is linked, and runs this library.
+	 */
+	boolean isJvm(NodeName node);
+
 	boolean isEncrypted(NodeName node);
 
 	/**

@@ -125,6 +125,11 @@ public final class NoLinks implements Links {
 	}
 
 	@Override
+	public boolean isJvm(NodeName node) {
+		return false;
+	}
+
+	@Override
 	public boolean isEncrypted(NodeName node) {
 		return false;
 	}

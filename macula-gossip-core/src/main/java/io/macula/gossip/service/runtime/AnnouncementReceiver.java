@@ -18,6 +18,7 @@ import io.macula.gossip.multicast.GroupChannel.Arrival;
 import io.macula.gossip.multicast.Origin;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.diagnostics.Diagnosis;
+import io.macula.gossip.service.diagnostics.MulticastOutage;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import io.macula.gossip.service.diagnostics.RefusalCause;
 import io.macula.gossip.service.diagnostics.Refusals;
@@ -51,6 +52,8 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 
 	private final Diagnosis diagnosis;
 
+	private final MulticastOutage outage;
+
 	private final Reporting reporting;
 
 	private final long reportNanos;
@@ -60,7 +63,8 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 	private boolean overloaded;
 
 	AnnouncementReceiver(GossipSettings settings, NodeName self, AnnouncementChannel channel, GossipLoop loop,
-			Peers peers, @Nullable ChallengeResponder challengeResponder, Diagnosis diagnosis, Reporting reporting) {
+			Peers peers, @Nullable ChallengeResponder challengeResponder, Diagnosis diagnosis, MulticastOutage outage,
+			Reporting reporting) {
 		this.challengeResponder = challengeResponder;
 		this.settings = settings;
 		this.decoder = settings.collaborators().format().newDecoder();
@@ -69,6 +73,7 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 		this.loop = loop;
 		this.peers = peers;
 		this.diagnosis = diagnosis;
+		this.outage = outage;
 		this.reporting = reporting;
 		this.reportNanos = settings.interval().toNanos() / REPORTS_PER_INTERVAL;
 		this.reportedAt = this.settings.transport().nanoTime() - this.reportNanos;
@@ -76,6 +81,9 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 
 	@Override
 	public void received(ByteBuffer datagram, InetSocketAddress source, Arrival arrival, Origin origin) {
+		if (arrival == Arrival.GROUP && !origin.own()) {
+			this.outage.multicastReceived(source.getAddress());
+		}
 		Decoded decoded = this.decoder.decode(datagram.array(), datagram.position());
 		AnnouncementResult result = (decoded instanceof Decoded.Refusal refusal) ? refused(refusal, datagram, source)
 				: handle(decoded, source, arrival, origin);
@@ -168,6 +176,8 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 			return AnnouncementResult.FULL;
 		}
 		this.peers.heardFrom(source.getAddress());
+		this.outage.announced(announcement.node(), source.getAddress(), arrival == Arrival.GROUP,
+				this.settings.transport().nanoTime());
 		if (arrival == Arrival.UNICAST && outcome != AnnouncementOutcome.LEFT) {
 			this.channel.keepReplyPath(source);
 			this.peers.unicastReceived(announcement.node(), source, this.settings.transport().nanoTime());

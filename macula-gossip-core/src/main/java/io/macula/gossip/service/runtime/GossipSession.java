@@ -73,7 +73,7 @@ public final class GossipSession {
 				reporting, pollNetwork);
 		this.receiver = new ReceivingThread(channel,
 				new AnnouncementReceiver(settings, self, channel, this.loop, peers, this.links.responder(),
-						this.state.diagnosis(), reporting),
+						this.state.diagnosis(), this.state.outage(), reporting),
 				settings.interval(), "gossip-" + settings.cluster() + "-receive");
 	}
 

@@ -47,6 +47,7 @@ final class SessionEffects implements GossipLoop.Owner {
 		if (now - before >= this.state.settings().interval().toNanos() / 2
 				&& this.reviewedAt.compareAndSet(before, now)) {
 			this.session.links().review(this.session.loop().view(), now);
+			reviewMulticast(now - before);
 		}
 		this.state.diagnosis().takeUnreportedLoopbackProblems(now).forEach(this.state.reporting().logger()::warn);
 		String notice = this.state.refusals().takeNotice();
@@ -54,6 +55,13 @@ final class SessionEffects implements GossipLoop.Owner {
 			this.state.reporting().logger().info(notice);
 		}
 		logRegistration(this.state.diagnosis().registration(), now);
+	}
+
+	private void reviewMulticast(long elapsed) {
+		String outage = this.state.outage().review(this.session.loop().view(), this.session.links()::isJvm, elapsed);
+		if (outage != null) {
+			this.state.reporting().logger().warn("Cluster '%s': %s".formatted(this.state.settings().cluster(), outage));
+		}
 	}
 
 	private void logRegistration(Registration registration, long now) {
@@ -97,6 +105,7 @@ final class SessionEffects implements GossipLoop.Owner {
 		// First, so that a feature that misses the node can ask why
 		this.state.departures().down(member, reason, graceful, this.state.settings().transport().nanoTime());
 		boolean trusted = this.state.trusted().remove(member.name());
+		this.state.outage().down(member.name());
 		this.session.links().down(member.name(), cause);
 		this.state.reporting().publish((service) -> {
 			NodeDownEvent event = new NodeDownEvent(service, this.state.toNode(member), reason, graceful);

@@ -65,6 +65,10 @@ public final class SessionQueries {
 		return this.state.diagnosis().problems(this.state.settings().transport().nanoTime());
 	}
 
+	public List<String> warnings() {
+		return Stream.concat(this.links.warnings().stream(), Stream.ofNullable(this.state.outage().warning())).toList();
+	}
+
 	public List<GossipNode> nodes() {
 		return this.loop.view()
 			.members()

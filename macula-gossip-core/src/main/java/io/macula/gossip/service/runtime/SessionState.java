@@ -7,6 +7,7 @@ import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.diagnostics.Departures;
 import io.macula.gossip.service.diagnostics.Diagnosis;
+import io.macula.gossip.service.diagnostics.MulticastOutage;
 import io.macula.gossip.service.diagnostics.Refusals;
 import io.macula.gossip.service.diagnostics.Reporting;
 import io.macula.gossip.service.diagnostics.WallClock;
@@ -22,17 +23,19 @@ import io.macula.gossip.service.diagnostics.WallClock;
  * @param incarnations which processes went down
  * @param refusals the refused announcements
  * @param diagnosis the problems of this node
+ * @param outage notices that multicast has stopped
  */
 record SessionState(GossipSettings settings, Reporting reporting, WallClock wallClock, TrustedNodes trusted,
-		Departures departures, Incarnations incarnations, Refusals refusals, Diagnosis diagnosis) {
+		Departures departures, Incarnations incarnations, Refusals refusals, Diagnosis diagnosis,
+		MulticastOutage outage) {
 
 	static SessionState create(GossipSettings settings, NodeName self, Reporting reporting, LocalState local,
 			long now) {
 		WallClock wallClock = new WallClock(settings.collaborators().clock(), settings.transport()::nanoTime);
 		Refusals refusals = new Refusals(reporting.warnings(), wallClock);
-		return new SessionState(settings, reporting, wallClock,
-				new TrustedNodes(settings, self, local, reporting.logger()), new Departures(wallClock),
-				new Incarnations(), refusals, new Diagnosis(settings, refusals, now));
+		TrustedNodes trusted = new TrustedNodes(settings, self, local, reporting.logger());
+		return new SessionState(settings, reporting, wallClock, trusted, new Departures(wallClock), new Incarnations(),
+				refusals, new Diagnosis(settings, refusals, now), new MulticastOutage(settings, trusted::isLocal));
 	}
 
 	GossipNode toNode(Member member) {

@@ -96,7 +96,7 @@ final class TrustedNodes {
 		return !this.settings.open() && isLocal(address);
 	}
 
-	private boolean isLocal(InetAddress address) {
+	boolean isLocal(InetAddress address) {
 		return address.isLoopbackAddress() || this.localAddresses.contains(address);
 	}
 

@@ -74,7 +74,7 @@ class AnnouncementReceiverTests {
 	private final AnnouncementReceiver receiver = new AnnouncementReceiver(this.settings, SELF, mock(), this.loop,
 			new Peers(List.of(), TestSettings.PORT, new PeerLookUps(InetAddress::getAllByName, Runnable::run, () -> {
 			}), 10, this.settings.interval(), new LearnedPeers(10, this.settings.interval())), null, this.diagnosis,
-			this.reporting);
+			mock(), this.reporting);
 
 	@BeforeEach
 	void open() {
