@@ -4,7 +4,6 @@
 #   curl localhost:8080/actuator/gossip
 
 x-node: &node
-  image: macula-gossip-sample
   build:
     context: .
     args:

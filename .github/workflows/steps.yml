@@ -13,9 +13,6 @@ permissions:
 jobs:
   run:
     timeout-minutes: 60
-    env:
-      # The runner mounts its own daemon's socket at the default path
-      DOCKER_HOST: unix:///run/gossip-docker.sock
     runs-on: ubuntu-latest
     # .ci/run installs Debian's packages, and creates network namespaces and containers
     container:
@@ -59,7 +56,9 @@ jobs:
           restore-keys: ci-${{ inputs.steps }}-
       - if: contains(inputs.steps, 'verify') || contains(inputs.steps, 'slow')
         run: JAVA_HOME="$JAVA_HOME_17_X64" .ci/baseline
-      - run: JAVA_25_HOME="$JAVA_HOME_25_X64" .ci/run ${{ inputs.steps }}
+      # The runner mounts its own daemon's socket at the default path. In "env", DOCKER_HOST would
+      # also redirect the runner's own "docker exec".
+      - run: DOCKER_HOST=unix:///run/gossip-docker.sock JAVA_25_HOME="$JAVA_HOME_25_X64" .ci/run ${{ inputs.steps }}
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7
         with:
