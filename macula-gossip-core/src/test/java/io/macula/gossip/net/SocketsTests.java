@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -25,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
  * ignores new connection requests. This simulates packet loss.
  */
 @Timeout(30)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "other systems can refuse a connection to a full accept queue")
 class SocketsTests {
 
 	private final List<Socket> queued = new ArrayList<>();

@@ -47,11 +47,12 @@ class ErlangCookieFileTests {
 	@BeforeEach
 	void start(@TempDir Path home) throws Exception {
 		Files.writeString(home.resolve(".erlang.cookie"), "from-file");
-		this.victim = new JvmPeer(
-				List.of("env", "-u", "MACULA_COOKIE", "-u", "RELEASE_COOKIE", "-u", "ERLANG_COOKIE",
-						"JAVA_TOOL_OPTIONS=-Duser.home=" + home),
-				"name=victim@127.0.0.1", "cookie=", "port=" + this.port, "epmd=" + this.epmdPort, "ttl=0",
-				"interval=100", "interfaces=" + String.join(",", Loopback.INTERFACES));
+		ProcessBuilder process = JvmPeer.processBuilder(List.of(),
+				List.of("name=victim@127.0.0.1", "cookie=", "port=" + this.port, "epmd=" + this.epmdPort, "ttl=0",
+						"interval=100", "interfaces=" + String.join(",", Loopback.INTERFACES)));
+		process.command().add(1, "-Duser.home=" + home);
+		List.of("MACULA_COOKIE", "RELEASE_COOKIE", "ERLANG_COOKIE").forEach(process.environment()::remove);
+		this.victim = new JvmPeer(process);
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(20))
 			.until(() -> this.victim.isReady() && this.victim.status().contains("health UP"));
