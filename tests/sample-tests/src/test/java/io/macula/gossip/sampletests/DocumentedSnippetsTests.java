@@ -67,6 +67,7 @@ class DocumentedSnippetsTests {
 			import org.quartz.listeners.TriggerListenerSupport;
 			import org.slf4j.*;
 			import org.springframework.beans.factory.annotation.*;
+			import org.springframework.boot.task.ThreadPoolTaskSchedulerBuilder;
 			import org.springframework.boot.test.context.*;
 			import org.springframework.cloud.client.loadbalancer.*;
 			import org.springframework.cloud.loadbalancer.core.*;

@@ -22,13 +22,14 @@ import org.junit.jupiter.api.TestFactory;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.task.ThreadPoolTaskSchedulerBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests the settings that {@code shutdown.md} recommends for long jobs. With these
  * settings, a job finishes before its instance stops, even if the job outlasts the
  * starter's own shutdown timeout. The lifecycle bean that the job uses keeps running
- * until then.
+ * until then. The application's task decorator and scheduling properties still apply.
  */
 @Tag("slow")
 @Tag("gate")
@@ -49,6 +50,8 @@ class LongJobRecipeContractTests {
 	 * starter itself waits for a job.
 	 */
 	private static final Duration REMAINING_WORK = Duration.ofSeconds(25);
+
+	private static final ThreadLocal<String> tenant = new ThreadLocal<>();
 
 	private final List<Row> rows = new ArrayList<>();
 
@@ -85,6 +88,7 @@ class LongJobRecipeContractTests {
 		List<String> recipe = readRecipe(page);
 		List<String> properties = new ArrayList<>(recipe);
 		properties.add(scheduler.property);
+		properties.add("spring.task.scheduling.thread-name-prefix=jobs-");
 		if (recipe.stream().noneMatch((line) -> line.startsWith(PHASE_TIMEOUT))) {
 			// Spring waits 30 s per shutdown phase by default, and a real long job takes
 			// longer. Shorten that timeout so that the test job exceeds it too.
@@ -93,7 +97,9 @@ class LongJobRecipeContractTests {
 		Cluster cluster = Cluster.onLoopback();
 		Work work = new Work();
 		ConfigurableApplicationContext context = cluster.startCandidate(job, (beans) -> {
-			if (scheduler == Scheduler.VIRTUAL_THREADS && page.contains("\nTaskScheduler taskScheduler() {")) {
+			if (scheduler == Scheduler.VIRTUAL_THREADS) {
+				assertThat(page).contains("\nTaskScheduler taskScheduler(ThreadPoolTaskSchedulerBuilder builder) {",
+						"return builder.poolSize(4).build();");
 				beans.registerBean(SchedulerBean.class);
 			}
 			else {
@@ -124,6 +130,7 @@ class LongJobRecipeContractTests {
 			assertThat(this.work.outcome).as("how the job ended during shutdown in scenario '%s'", this.name)
 				.succeedsWithin(Duration.ofMinutes(1))
 				.isEqualTo("finished");
+			assertThat(this.work.origin).as("the job's tenant and thread").startsWith("acme on jobs-");
 		}
 
 	}
@@ -141,9 +148,12 @@ class LongJobRecipeContractTests {
 
 		final CompletableFuture<String> outcome = new CompletableFuture<>();
 
+		volatile String origin;
+
 		void perform() {
 			try {
 				if (this.begun.compareAndSet(false, true)) {
+					this.origin = tenant.get() + " on " + Thread.currentThread().getName();
 					this.end.await();
 					this.outcome.complete(this.connections.isRunning() ? "finished" : "lost its connection");
 				}
@@ -190,10 +200,8 @@ class LongJobRecipeContractTests {
 	static class SchedulerBean {
 
 		@Bean
-		TaskScheduler taskScheduler() {
-			ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
-			scheduler.setPoolSize(4);
-			return scheduler;
+		TaskScheduler taskScheduler(ThreadPoolTaskSchedulerBuilder builder) {
+			return builder.poolSize(4).build();
 		}
 
 	}
@@ -204,6 +212,14 @@ class LongJobRecipeContractTests {
 
 		@Autowired
 		Work work;
+
+		@Bean
+		static TaskDecorator withTenant() {
+			return (task) -> () -> {
+				tenant.set("acme");
+				task.run();
+			};
+		}
 
 	}
 

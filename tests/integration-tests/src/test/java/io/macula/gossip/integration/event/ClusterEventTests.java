@@ -42,6 +42,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -185,16 +187,19 @@ class ClusterEventTests {
 		}
 	}
 
-	@Test
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
 	@RequiresBeam
-	void documentedElixirExampleShouldExchangeEventsWithAJavaNode(@TempDir Path directory) throws Exception {
+	void documentedElixirExampleShouldExchangeEventsWithAJavaNode(boolean hidden, @TempDir Path directory)
+			throws Exception {
 		String example = Pattern.compile("```elixir\\R(.*?)```", Pattern.DOTALL)
 			.matcher(Files.readString(Project.ROOT.resolve("docs/events.md")))
 			.results()
 			.findFirst()
 			.orElseThrow()
 			.group(1);
-		ApplicationContext jvm = this.cluster.start("orders", Prices.class, "macula.gossip.distribution.cookie=shared");
+		ApplicationContext jvm = this.cluster.start("orders", Prices.class, "macula.gossip.distribution.cookie=shared",
+				"macula.gossip.distribution.hidden=" + hidden);
 		Path script = Files.writeString(directory.resolve("events.exs"), example + """
 				{:ok, _} = ClusterEvents.start_link([])
 				true = Node.connect(:"%s")
