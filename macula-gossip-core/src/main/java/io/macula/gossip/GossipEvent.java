@@ -6,7 +6,8 @@ import org.springframework.context.ApplicationEvent;
  * Base class for events about a node of a cluster. Immutable.
  * <p>
  * Events are delivered one at a time and in order, on a thread dedicated to listeners. A
- * listener that blocks delays only later events.
+ * listener that blocks delays only later events. If the application's event multicaster
+ * is asynchronous, only a {@link GossipListener} keeps that order.
  */
 public abstract sealed class GossipEvent extends ApplicationEvent
 		permits NodeDiscoveredEvent, NodeUpEvent, NodeDownEvent, NodeMetadataEvent {

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Snapshot of a node as seen by the local node. Immutable.
+ * <p>
+ * Two snapshots of one node are usually not equal, so use {@link #name()} as the key of a
+ * set or map.
  *
  * @param name name of the node
  * @param state the membership state

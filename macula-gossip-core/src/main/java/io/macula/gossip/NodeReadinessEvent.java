@@ -8,7 +8,8 @@ import org.springframework.context.ApplicationEvent;
  * {@link NodeDownEvent} of a node that crashed.
  * <p>
  * This event is delivered in order with the {@link GossipEvent}s, on the same thread. If
- * listeners fall behind, only the latest change is delivered. Immutable.
+ * listeners fall behind, only the latest change is delivered. If the application's event
+ * multicaster is asynchronous, only a {@link GossipListener} keeps the order. Immutable.
  */
 public final class NodeReadinessEvent extends ApplicationEvent {
 

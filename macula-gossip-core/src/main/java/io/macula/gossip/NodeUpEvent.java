@@ -2,7 +2,8 @@ package io.macula.gossip;
 
 /**
  * Event published when a node comes up. Exactly one {@link NodeDownEvent} for the node is
- * published before its next {@code NodeUpEvent}.
+ * published before its next {@code NodeUpEvent}. If the application's event multicaster
+ * is asynchronous, only a {@link GossipListener} receives them in that order.
  * <p>
  * For a JVM node, the event is delayed so that {@link #getNode()} includes the
  * application name and metadata. If they do not arrive within half a second (5 seconds
