@@ -1,5 +1,7 @@
 package io.macula.gossip.contract.discovery;
 
+import java.net.URI;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -7,11 +9,13 @@ import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.actuate.GossipEndpoint;
+import io.macula.gossip.cloud.GossipServiceInstance;
 import io.macula.gossip.cloud.HealthCheckedInstance;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.test.GossipTestNetwork;
 import io.macula.gossip.test.GossipTestNode;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +61,11 @@ class MaskingContractTests {
 			db            | jdbc:sqlserver://db:1433;user=app@shop;password=<p@ss>;encrypt=true
 			db            | jdbc:sqlserver://db; Password = <{a;b}};c}>;encrypt=true
 			hook          | https://app:<x>@example.org/?api_key=<x>&access-token=<eA==>
+			db            | jdbc:db2://db:50000/shop:password=<x>;user=app;
+			db            | jdbc:mysql://(host=db,password=<x>)/shop
+			db            | postgres://app:<123;a=b>@db/shop
+			note          | Forgot? Reset your password at level=2
+			hook          | https://example.org/?token=<x>#section
 			hook          | https://example.org/token?type=password&next=/secret
 			""")
 	void credentialShouldBeMaskedWhereItIsShown(String key, String value) {
@@ -72,6 +81,14 @@ class MaskingContractTests {
 		assertThat(node.metadata()).containsEntry(key, raw);
 		assertThat(instance.getMetadata()).containsEntry(key, raw);
 		assertThat(this.context.getBean(GossipMessageConverter.class).write(node)).asString().contains(raw);
+	}
+
+	@Test
+	void instanceWithANullValueShouldStillBeShown() {
+		assertThat(
+				new GossipServiceInstance("a", "db", URI.create("http://db"), Collections.singletonMap("zone", null)))
+			.asString()
+			.contains("zone=null");
 	}
 
 	@EnableAutoConfiguration
