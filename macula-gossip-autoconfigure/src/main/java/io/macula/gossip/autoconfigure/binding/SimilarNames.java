@@ -15,9 +15,12 @@ final class SimilarNames {
 
 	private static final Pattern NOT_A_LETTER = Pattern.compile("[^a-z]");
 
-	/** The options of {@code macula_cluster_gossip} and libcluster, and our names. */
-	private static final Map<String, String> ORIGINAL_NAMES = Map.of("multicastaddr", "addr", "broadcastinterval",
-			"interval", "multicastttl", "ttl", "multicastif", "interfaces", "ifaddr", "interfaces");
+	/**
+	 * Our names for the options of {@code macula_cluster_gossip} and libcluster, and for
+	 * the switch that cache eviction lacks.
+	 */
+	private static final Map<String, String> SYNONYMS = Map.of("multicastaddr", "addr", "broadcastinterval", "interval",
+			"multicastttl", "ttl", "multicastif", "interfaces", "ifaddr", "interfaces", "cacheenabled", "cache.names");
 
 	/** A shorter part of a name matches by chance. */
 	private static final int MIN_PART = 3;
@@ -26,19 +29,20 @@ final class SimilarNames {
 	}
 
 	/**
-	 * Return the nearest of the real names that resemble a typed one.
+	 * Return the real name that is nearest to a typed one, if the two resemble each
+	 * other.
 	 * @param typed the {@link #letters} of the typed name
 	 */
 	static Optional<String> nearest(String typed, Collection<String> realNames) {
-		return ORIGINAL_NAMES.keySet()
+		return SYNONYMS.keySet()
 			.stream()
 			.filter(typed::startsWith)
 			.findAny()
-			.map(ORIGINAL_NAMES::get)
+			.map(SYNONYMS::get)
 			.or(() -> realNames.stream()
-				.filter((real) -> resembles(typed, real))
 				.min(Comparator.<String>comparingInt((real) -> difference(typed, real))
-					.thenComparingInt((real) -> EditDistance.between(typed, letters(real)))));
+					.thenComparingInt((real) -> EditDistance.between(typed, letters(real))))
+				.filter((real) -> resembles(typed, real)));
 	}
 
 	/**
@@ -46,7 +50,7 @@ final class SimilarNames {
 	 */
 	private static boolean resembles(String typed, String real) {
 		String group = letters(real.substring(0, real.indexOf('.') + 1));
-		if (!group.isEmpty() && typed.startsWith(group) && !typed.equals(group)) {
+		if (!group.isEmpty() && typed.startsWith(group) && typed.length() >= group.length() + MIN_PART) {
 			return resembles(typed.substring(group.length()), real.substring(real.indexOf('.') + 1));
 		}
 		return isVariant(typed, letters(real)) || isVariant(typed, lastPart(real));
@@ -56,9 +60,10 @@ final class SimilarNames {
 	 * Return whether a name is another one that is mistyped, shortened or extended.
 	 */
 	private static boolean isVariant(String typed, String real) {
-		boolean mistyped = EditDistance.between(typed, real) <= (real.length() + 1) / 3
+		boolean mistyped = EditDistance.between(typed, real) <= (Math.max(typed.length(), real.length()) + 1) / 3
 				|| Arrays.equals(typed.chars().sorted().toArray(), real.chars().sorted().toArray());
-		boolean shortened = typed.length() >= MIN_PART && real.contains(typed);
+		boolean shortened = (typed.length() >= MIN_PART && real.contains(typed))
+				|| typed.regionMatches(0, real, 0, MIN_PART + 1);
 		boolean extended = typed.endsWith(real)
 				|| IntStream.rangeClosed(MIN_PART, Math.min(typed.length(), real.length() + 1))
 					.anyMatch((end) -> EditDistance.between(typed.substring(0, end), real) <= real.length() / 4);

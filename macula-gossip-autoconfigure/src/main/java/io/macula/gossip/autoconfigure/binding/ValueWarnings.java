@@ -31,7 +31,7 @@ final class ValueWarnings {
 	 * can start with a slash too.
 	 */
 	private static final Pattern PATH = Pattern
-		.compile("(?is)[\"']?((file|classpath):.*|(?=.*secret)(/|[a-z]:[/\\\\]|\\\\\\\\)[^+=]*)");
+		.compile("(?is)[\"']?((file|classpath):.*|(?=.*secret)(/|[a-z]:[/\\\\]|\\\\\\\\)[^+]*(?<!=))");
 
 	private static final Pattern QUOTED = Pattern.compile("([\"']).+\\1");
 

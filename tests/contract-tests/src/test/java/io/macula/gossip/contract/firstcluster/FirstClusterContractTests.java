@@ -202,7 +202,10 @@ class FirstClusterContractTests extends AbstractHostsContract {
 							"only over");
 				}),
 				quiet("a seed that lists itself, with an IPv6 address that has no route",
-						(hosts) -> hosts.network("no-multicast", "all").startBoth("peers=seed").awaitLink()),
+						(hosts) -> hosts.network("no-multicast", "all")
+							.start(2, "peers=seed")
+							.start(1, "peers=seed")
+							.awaitLink()),
 				quiet("a seed with an IPv6 address that has no route", (hosts) -> {
 					hosts.network("no-multicast", "all").start(2).start(1, "peers=seed").awaitLink();
 					awaitLine(hosts.second(), "INFO .*'seed'", "Network is unreachable");

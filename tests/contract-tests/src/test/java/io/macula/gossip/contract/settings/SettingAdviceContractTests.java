@@ -63,7 +63,8 @@ class SettingAdviceContractTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "/run/secrets/hush", "file:hush.txt", "classpath:hush", "C:\\ProgramData\\Secrets\\hush" })
+	@ValueSource(strings = { "/run/secrets/hush", "/secrets/env=prod/hush", "file:hush.txt", "classpath:hush",
+			"C:\\ProgramData\\Secrets\\hush" })
 	void pathAsAKeyShouldGetTheRecipe(String path) {
 		KEYS.forEach((key) -> assertThat(warning(key, path)).contains(RECIPE));
 		warning("secret", path);
@@ -106,6 +107,11 @@ class SettingAdviceContractTests {
 			tll,                ttl
 			secert,             secret
 			secret-key,         secret
+			caches,             cache.names
+			cache.enabled,      cache.names
+			meta.zone,          metadata
+			node-id,            node-name
+			disabled,           enabled
 			seeds,              peers
 			leader.min-nodes,   leader.minimum-nodes
 			distrbution.port,   distribution.port
@@ -116,7 +122,7 @@ class SettingAdviceContractTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "password", "token", "debug", "tls", "distribution.password" })
+	@ValueSource(strings = { "password", "token", "debug", "tls", "drain.enabled", "distribution.password" })
 	void unrelatedNameShouldGetNoSuggestion(String name) {
 		assertThat(warning(name, "hush")).endsWith("is ignored.");
 	}
