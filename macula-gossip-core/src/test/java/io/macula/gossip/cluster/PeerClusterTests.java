@@ -14,7 +14,9 @@ import io.macula.gossip.GossipPeer;
 import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.fixture.TestCluster;
+import io.macula.gossip.testing.GroupBinding;
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,7 @@ class PeerClusterTests {
 	}
 
 	@Test
+	@Requires(GroupBinding.class)
 	void nodeShouldReplyToAUnicastAnnouncementEvenWhenNoPeersAreConfigured() {
 		GossipClusterService withPeers = nodeWithPeer("told@127.0.0.1", ConnectionMode.HEARTBEAT);
 		GossipClusterService other = this.cluster.node("other@127.0.0.1", (builder) -> builder.listener(this.recorder));
@@ -62,6 +65,7 @@ class PeerClusterTests {
 	}
 
 	@Test
+	@Requires(GroupBinding.class)
 	void unicastAnnouncementsShouldReachOnlyOneNodeWhenTwoNodesShareAPort() {
 		List<GossipClusterService> multicast = List.of(this.cluster.node("a@127.0.0.1"),
 				this.cluster.node("b@127.0.0.1"));
@@ -97,6 +101,7 @@ class PeerClusterTests {
 	 * This test is also an example of a custom {@link GossipPeerSource}.
 	 */
 	@Test
+	@Requires(GroupBinding.class)
 	void nodeShouldFindAPeerThatIsAddedToAPeerSourceAfterStartUp(@TempDir Path directory) throws Exception {
 		record HostsFile(Path file) implements GossipPeerSource {
 

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.multicast.GroupChannel.Arrival;
+import io.macula.gossip.testing.GroupBinding;
 import io.macula.gossip.testing.Ipv6;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Requires;
@@ -52,6 +53,7 @@ class GroupChannelTests {
 	}
 
 	@Test
+	@Requires(GroupBinding.class)
 	void shouldDistinguishUnicastFromMulticast() throws Exception {
 		try (GroupChannel first = open(); GroupChannel second = open("127.0.0.1", Loopback.freePort())) {
 			second.send(new InetSocketAddress("127.0.0.1", this.group.getPort()), bytes("hello"));

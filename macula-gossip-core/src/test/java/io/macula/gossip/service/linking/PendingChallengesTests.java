@@ -13,7 +13,9 @@ import java.util.stream.IntStream;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.multicast.GroupChannel.Arrival;
+import io.macula.gossip.testing.GroupBinding;
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,6 +43,7 @@ class PendingChallengesTests extends ChallengesFixture {
 	}
 
 	@Test
+	@Requires(GroupBinding.class)
 	void whenChallengeToTheSourceAddressIsUnansweredShouldRetryAtTheGossipPort() throws Exception {
 		this.respondingRoutes = Set.of(Arrival.UNICAST);
 		assertThat(challengeUntilResponse(unusedAddress())).isEqualTo(NODE + " at 127.0.0.1 port 4711");
@@ -59,6 +62,7 @@ class PendingChallengesTests extends ChallengesFixture {
 	}
 
 	@Test
+	@Requires(GroupBinding.class)
 	void whenNodeDoesNotRespondShouldSendOnlyOneMulticastChallengePerKey() throws Exception {
 		InetSocketAddress announcing = announce();
 		NodeName slow = NodeName.of("slow@127.0.0.1");
@@ -97,6 +101,7 @@ class PendingChallengesTests extends ChallengesFixture {
 	}
 
 	@Test
+	@Requires(GroupBinding.class)
 	void unicastChallengesShouldNotCountTowardsTheMulticastRateLimit() throws Exception {
 		InetSocketAddress announcing = announce();
 		PendingChallenges challenges = challengesWithTestClock();
