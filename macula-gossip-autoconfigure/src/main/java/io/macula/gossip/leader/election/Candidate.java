@@ -117,7 +117,7 @@ final class Candidate {
 			this.lostLeaders.clear();
 		}
 		this.log.leaderIs((election != null) ? election.leader(now) : null);
-		if (election != null && active) {
+		if (view != null && election != null && active) {
 			this.warnings.check(election, view.cluster()::hasPeers, now);
 			this.missedRunTracker.check(election, now);
 		}
