@@ -177,7 +177,8 @@ class LeaderRuleTests {
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(10))
 			.untilAsserted(() -> assertThat(output.getOut()).containsPattern("WARN.*were missed"));
-		assertThat(second.isLeader()).isTrue();
+		// The election logs that warning just before it publishes its outcome
+		Awaitility.await().atMost(Duration.ofSeconds(5)).until(second::isLeader);
 	}
 
 	@ParameterizedTest
