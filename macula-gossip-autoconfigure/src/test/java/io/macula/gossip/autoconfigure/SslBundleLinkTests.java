@@ -181,6 +181,9 @@ class SslBundleLinkTests {
 					Awaitility.await()
 						.until(() -> links ? !service(context).getConnected().isEmpty()
 								: output.getOut().contains("Cannot link"));
+					if (links) {
+						beam.awaitLink("a@localhost");
+					}
 					assertThat(beam.eval("nodes(hidden)")).isEqualTo(links ? "[a@localhost]" : "[]");
 				}
 			});

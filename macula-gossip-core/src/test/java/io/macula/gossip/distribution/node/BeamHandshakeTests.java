@@ -43,6 +43,7 @@ class BeamHandshakeTests {
 				BeamNode beam = beam()) {
 			java.connect(BEAM);
 			assertThat(java.next()).matches("failed b@127\\.0\\.0\\.1: TCP port \\d+: the cookies differ, or .*");
+			beam.awaitNoConnection(JAVA);
 			assertThat(beam.eval("net_adm:ping('java@127.0.0.1')")).isEqualTo("pang");
 			assertThat(java.next()).startsWith("refused b@127.0.0.1 WRONG_COOKIE: ");
 			assertThat(java.events().isEmpty()).isTrue();
@@ -57,6 +58,7 @@ class BeamHandshakeTests {
 			assertThat(java.next()).isEqualTo("up b@127.0.0.1 visible");
 			java.node().disconnect(NodeName.of(BEAM), "next");
 			assertThat(java.next()).isEqualTo("down b@127.0.0.1: next");
+			beam.awaitNoConnection(JAVA);
 			assertThat(beam.eval("net_adm:ping('java@127.0.0.1')")).isEqualTo("pong");
 			assertThat(java.next()).isEqualTo("up b@127.0.0.1 visible");
 		}
@@ -108,6 +110,7 @@ class BeamHandshakeTests {
 				(options) -> options.links((links) -> links.setHidden(false))); BeamNode beam = beam("-hidden")) {
 			java.connect(BEAM);
 			assertThat(java.next()).isEqualTo("up b@127.0.0.1 hidden");
+			beam.awaitLink(JAVA);
 			assertThat(beam.eval("nodes(hidden)")).isEqualTo("['java@127.0.0.1']");
 		}
 	}

@@ -92,6 +92,7 @@ class BeamLinkTests {
 			assertThat(this.java.nextAtOnce()).startsWith("down b@127.0.0.1: ").contains("other node closed");
 			this.java.connect(BEAM);
 			assertThat(this.java.nextAtOnce()).isEqualTo("up b@127.0.0.1 visible");
+			beam.awaitLink("java@127.0.0.1");
 			assertThat(beam.eval("nodes(hidden)")).isEqualTo("['java@127.0.0.1']");
 		}
 	}
@@ -150,6 +151,7 @@ class BeamLinkTests {
 		BeamNode beam = beam();
 		this.java.connect(BEAM);
 		assertThat(this.java.next()).isEqualTo("up b@127.0.0.1 visible");
+		beam.awaitLink("java@127.0.0.1");
 		return beam;
 	}
 

@@ -37,6 +37,7 @@ class BeamSignalTests {
 		this.beam = BeamNode.start(epmdPort, "-name", "b@127.0.0.1", "-start_epmd", "false");
 		this.java.connect("b@127.0.0.1");
 		assertThat(this.java.next()).isEqualTo("up b@127.0.0.1 visible");
+		this.beam.awaitLink("java@127.0.0.1");
 	}
 
 	@AfterEach

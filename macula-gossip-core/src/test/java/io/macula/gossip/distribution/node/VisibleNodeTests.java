@@ -45,6 +45,8 @@ class VisibleNodeTests {
 		assertThat(this.java.next()).isEqualTo("up b@127.0.0.1 visible");
 		this.java.connect("c@127.0.0.1");
 		assertThat(this.java.next()).isEqualTo("up c@127.0.0.1 visible");
+		this.b.awaitLink("java@127.0.0.1");
+		this.c.awaitLink("java@127.0.0.1");
 		assertThat(this.b.eval("net_adm:ping('c@127.0.0.1')")).isEqualTo("pong");
 	}
 
