@@ -14,6 +14,8 @@ import io.macula.gossip.fixture.TestCluster;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.multicast.GroupChannel.Arrival;
 import io.macula.gossip.service.diagnostics.ClusterHealth;
+import io.macula.gossip.testing.GroupBinding;
+import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.Stopwatch;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -68,6 +70,7 @@ class ReceiveOutageTests {
 	 * queued at the other.
 	 */
 	@Test
+	@Requires(GroupBinding.class)
 	void nodeThatHasLeftShouldStayDownWhenItsOldAnnouncementArrivesLate() throws Exception {
 		GossipClusterService node = node(Duration.ofSeconds(1));
 		GossipClusterService other = this.cluster.node("b@127.0.0.1",

@@ -97,6 +97,7 @@ class GroupChannelTests {
 
 	@Test
 	@Requires(Ipv6.class)
+	@Requires(GroupBinding.class)
 	void whenGroupIsIpv6ShouldReceiveUnicastOverIpv4AndIpv6() throws Exception {
 		InetSocketAddress ipv6 = new InetSocketAddress("ff15::6d61:6375", this.group.getPort());
 		try (GroupChannel channel = open(ipv6, 0, List.of("::1"));

@@ -83,6 +83,7 @@ class PendingChallengesTests extends ChallengesFixture {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 7, 8, 9 })
+	@Requires(GroupBinding.class)
 	void unansweredChallengeShouldBeRetriedWithEveryKeyOnEveryRoute(int keys) throws Exception {
 		InetSocketAddress announcing = announce();
 		PendingChallenges challenges = challengesWithTestClock(KEYS.subList(0, keys), Duration.ofMillis(100));
