@@ -34,7 +34,7 @@ public final class Transactions {
 	/**
 	 * Run an action after the commit, or at once if there is no transaction.
 	 * @param action the action
-	 * @param otherwise runs instead after a rollback, or if the outcome is unknown
+	 * @param otherwise runs instead after a rollback or a failed commit
 	 * @return whether there is a transaction
 	 */
 	public static boolean afterCommit(Runnable action, Runnable otherwise) {
@@ -63,9 +63,24 @@ public final class Transactions {
 
 	/**
 	 * Uses {@code afterCompletion}, because {@code afterCommit} is not called on a
-	 * synchronization that another one's {@code afterCommit} registers.
+	 * synchronization that another one's {@code afterCommit} registers. Spring reports
+	 * {@code STATUS_UNKNOWN} for a failed commit, but also to a method that has joined a
+	 * transaction without active synchronization. Only the latter gets
+	 * {@code afterCommit}.
 	 */
-	private record Synchronization(Runnable action, Runnable otherwise) implements TransactionSynchronization {
+	private static final class Synchronization implements TransactionSynchronization {
+
+		private final Runnable action;
+
+		private final Runnable otherwise;
+
+		/** JTA can report the end on another thread. */
+		private volatile boolean committed;
+
+		private Synchronization(Runnable action, Runnable otherwise) {
+			this.action = action;
+			this.otherwise = otherwise;
+		}
 
 		static boolean register(Runnable action, Runnable otherwise) {
 			boolean active = TransactionSynchronizationManager.isSynchronizationActive()
@@ -87,8 +102,14 @@ public final class Transactions {
 		}
 
 		@Override
+		public void afterCommit() {
+			this.committed = true;
+		}
+
+		@Override
 		public void afterCompletion(int status) {
-			((status == STATUS_COMMITTED) ? this.action : this.otherwise).run();
+			boolean succeeded = status == STATUS_COMMITTED || (status == STATUS_UNKNOWN && this.committed);
+			(succeeded ? this.action : this.otherwise).run();
 		}
 
 	}

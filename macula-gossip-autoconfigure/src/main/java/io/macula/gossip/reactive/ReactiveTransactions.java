@@ -25,7 +25,7 @@ public final class ReactiveTransactions {
 
 	/**
 	 * Run an action after the commit, or on subscription if there is no transaction.
-	 * @param action the action, which does not run if the outcome is unknown
+	 * @param action the action, which does not run after a rollback or a failed commit
 	 */
 	public static Mono<Void> afterCommit(Runnable action) {
 		return register(() -> action, (committed) -> List.of(new AfterCommit(committed)));
@@ -65,13 +65,29 @@ public final class ReactiveTransactions {
 	}
 
 	/**
-	 * Follows the rule of Spring's transactional listener.
+	 * Spring reports {@code STATUS_UNKNOWN} for a failed commit, but also to a method
+	 * that has joined a transaction from one of its callbacks. Only the latter gets
+	 * {@code afterCommit}.
 	 */
-	private record AfterCommit(Runnable action) implements TransactionSynchronization {
+	private static final class AfterCommit implements TransactionSynchronization {
+
+		private final Runnable action;
+
+		private volatile boolean committed;
+
+		AfterCommit(Runnable action) {
+			this.action = action;
+		}
+
+		@Override
+		public Mono<Void> afterCommit() {
+			return Mono.fromRunnable(() -> this.committed = true);
+		}
 
 		@Override
 		public Mono<Void> afterCompletion(int status) {
-			return (status == STATUS_COMMITTED) ? Mono.fromRunnable(this.action) : Mono.empty();
+			boolean succeeded = status == STATUS_COMMITTED || (status == STATUS_UNKNOWN && this.committed);
+			return succeeded ? Mono.fromRunnable(this.action) : Mono.empty();
 		}
 
 	}

@@ -27,8 +27,7 @@ import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
@@ -48,7 +47,11 @@ final class Database implements AutoCloseable {
 
 	private final LocalContainerEntityManagerFactoryBean jpa = new LocalContainerEntityManagerFactoryBean();
 
+	private final H2ConnectionFactory connections = new H2ConnectionFactory(
+			H2ConnectionConfiguration.builder().url(this.url).username("sa").password("").build());
+
 	Database() {
+		this.admin.execute("create table receipt (id uuid primary key)");
 		this.admin.execute("create table purchase (id int primary key, item varchar unique)");
 		this.jpa.setDataSource(this.source);
 		this.jpa.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
@@ -56,9 +59,18 @@ final class Database implements AutoCloseable {
 		this.jpa.afterPropertiesSet();
 	}
 
+	AbstractPlatformTransactionManager manager(Access access) {
+		return (access == Access.JPA) ? new JpaTransactionManager(this.jpa.getObject())
+				: new JdbcTransactionManager(this.source);
+	}
+
+	R2dbcTransactionManager reactiveManager() {
+		return new R2dbcTransactionManager(this.connections);
+	}
+
 	void withJdbc(Ending ending, Runnable work) {
 		JdbcTemplate jdbc = new JdbcTemplate(this.source);
-		run(new JdbcTransactionManager(this.source), ending, () -> {
+		run(manager(Access.JDBC), ending, () -> {
 			jdbc.update(INSERT);
 			work.run();
 			if (ending == Ending.DATABASE_CONSTRAINT) {
@@ -69,7 +81,7 @@ final class Database implements AutoCloseable {
 
 	void withJpa(Ending ending, Runnable work) {
 		EntityManager entities = SharedEntityManagerCreator.createSharedEntityManager(this.jpa.getObject());
-		run(new JpaTransactionManager(this.jpa.getObject()), ending, () -> {
+		run(manager(Access.JPA), ending, () -> {
 			entities.persist(new Purchase(1, (ending != Ending.INVALID_ENTITY) ? "book" : null));
 			work.run();
 			if (ending == Ending.DATABASE_CONSTRAINT) {
@@ -81,38 +93,37 @@ final class Database implements AutoCloseable {
 	private void run(PlatformTransactionManager transactions, Ending ending, Runnable work) {
 		new TransactionTemplate(transactions).executeWithoutResult((status) -> {
 			if (ending == Ending.FAILED_CALLBACK) {
-				TransactionSynchronizationManager.registerSynchronization(new FailingCallback());
+				Callbacks.register(Place.AFTER_COMMIT_CALLBACK, Database::fail);
 			}
 			work.run();
 			end(ending);
 		});
 	}
 
-	void withR2dbc(Ending ending, Mono<Void> work) {
-		H2ConnectionFactory connections = new H2ConnectionFactory(
-				H2ConnectionConfiguration.builder().url(this.url).username("sa").password("").build());
-		Mono<Void> insert = DatabaseClient.create(connections).sql(INSERT).then();
+	Mono<Void> withR2dbc(Ending ending, Mono<Void> work) {
+		Mono<Void> insert = DatabaseClient.create(this.connections).sql(INSERT).then();
 		Sinks.Empty<Void> cancel = Sinks.empty();
 		Mono<Void> end = switch (ending) {
 			case DATABASE_CONSTRAINT -> insert;
 			case CANCELLATION -> Mono.fromRunnable(cancel::tryEmitEmpty).then(Mono.never());
 			default -> Mono.fromRunnable(() -> end(ending));
 		};
-		insert.then((ending == Ending.FAILED_CALLBACK) ? afterCommit(new FailingCallback()::afterCommit) : Mono.empty())
+		return insert.then((ending == Ending.FAILED_CALLBACK) ? afterCommit(Database::fail) : Mono.empty())
 			.then(work)
 			.then(end)
-			.as(TransactionalOperator.create(new R2dbcTransactionManager(connections))::transactional)
-			.takeUntilOther(cancel.asMono())
-			.block();
+			.as(TransactionalOperator.create(reactiveManager())::transactional)
+			.takeUntilOther(cancel.asMono());
 	}
 
 	/**
 	 * Add a callback to the subscriber's transaction.
 	 */
 	static Mono<Void> afterCommit(Runnable action) {
-		return org.springframework.transaction.reactive.TransactionSynchronizationManager.forCurrentTransaction()
-			.doOnNext((manager) -> manager.registerSynchronization(new ReactiveCallback(action)))
-			.then();
+		return Callbacks.register(Place.AFTER_COMMIT_CALLBACK, Mono.fromRunnable(action));
+	}
+
+	static void fail() {
+		throw new IllegalStateException("The application failed");
 	}
 
 	private void end(Ending ending) {
@@ -121,7 +132,7 @@ final class Database implements AutoCloseable {
 					"select abort_session(session_id) from information_schema.sessions where session_id <> session_id()");
 		}
 		if (ending == Ending.EXCEPTION || ending == Ending.FAILED_ROLLBACK) {
-			throw new IllegalStateException("The application failed");
+			fail();
 		}
 	}
 
@@ -130,6 +141,21 @@ final class Database implements AutoCloseable {
 	 */
 	boolean takeRow() {
 		return this.admin.update("delete from purchase") > 0;
+	}
+
+	/**
+	 * Insert a row into a second table, in the current transaction.
+	 */
+	void addReceipt(UUID id) {
+		new JdbcTemplate(this.source).update("insert into receipt values (?)", id);
+	}
+
+	Mono<Void> addReceiptLater(UUID id) {
+		return DatabaseClient.create(this.connections).sql("insert into receipt values ($1)").bind(0, id).then();
+	}
+
+	boolean hasReceipt(UUID id) {
+		return !this.admin.queryForList("select id from receipt where id = ?", id).isEmpty();
 	}
 
 	@Override
@@ -148,25 +174,6 @@ final class Database implements AutoCloseable {
 
 		@NotNull
 		private String item;
-
-	}
-
-	private static final class FailingCallback implements TransactionSynchronization {
-
-		@Override
-		public void afterCommit() {
-			throw new IllegalStateException("The callback failed");
-		}
-
-	}
-
-	private record ReactiveCallback(
-			Runnable action) implements org.springframework.transaction.reactive.TransactionSynchronization {
-
-		@Override
-		public Mono<Void> afterCommit() {
-			return Mono.fromRunnable(this.action);
-		}
 
 	}
 

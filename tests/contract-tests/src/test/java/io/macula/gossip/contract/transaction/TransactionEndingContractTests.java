@@ -1,44 +1,29 @@
 package io.macula.gossip.contract.transaction;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.Warnings;
 import io.macula.gossip.contract.cache.Changes;
-import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.event.PublishResult;
 import io.macula.gossip.event.ReactiveClusterEventPublisher;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import reactor.core.publisher.Mono;
 
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
-import org.springframework.cache.annotation.CacheEvict;
-import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.event.EventListener;
-import org.springframework.transaction.annotation.EnableTransactionManagement;
-import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.reactive.TransactionalEventPublisher;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -46,32 +31,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * Tests events and evictions for each {@link Ending} of a transaction. An event is
- * published just when Spring calls a {@code @TransactionalEventListener}. An eviction is
- * sent once, whatever the outcome. The starter logs no warning.
+ * published if the row is stored, unless a reactive {@code afterCommit} callback fails.
+ * An eviction is sent when the transaction ends, whatever the outcome, and also before a
+ * reactive transaction's {@code afterCommit} callbacks. The starter logs no warning.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(OutputCaptureExtension.class)
-class TransactionEndingContractTests {
-
-	private final Cluster cluster = Cluster.inMemory();
-
-	private final Database database = new Database();
-
-	private ApplicationContext sender;
-
-	private ApplicationContext receiver;
-
-	@BeforeAll
-	void start() {
-		this.sender = this.cluster.start(Shop.class, this.cluster::control, "macula.gossip.cache.names=purchases");
-		this.receiver = this.cluster.start(Shop.class, this.cluster::control, "macula.gossip.cache.names=purchases");
-	}
-
-	@AfterAll
-	void stop() {
-		this.cluster.close();
-		this.database.close();
-	}
+class TransactionEndingContractTests extends AbstractTransactionContract {
 
 	Stream<Arguments> endings() {
 		return Stream.of(Access.values())
@@ -83,33 +47,21 @@ class TransactionEndingContractTests {
 
 	@ParameterizedTest
 	@MethodSource("endings")
-	void eventShouldBePublishedJustWhenSpringCallsItsListener(Access access, Ending ending, CapturedOutput output) {
+	void eventShouldBePublishedIfTheRowIsStored(Access access, Ending ending, CapturedOutput output) {
 		ClusterEventPublisher events = this.sender.getBean(ClusterEventPublisher.class);
 		Bought event = new Bought(UUID.randomUUID());
 		List<CompletableFuture<PublishResult>> futures = new ArrayList<>();
-		run(access, ending, () -> {
-			this.sender.publishEvent(event.id());
-			futures.add(events.publishAfterCommit(event));
-		}, () -> new TransactionalEventPublisher(this.sender).publishEvent(event.id())
-			.then(this.sender.getBean(ReactiveClusterEventPublisher.class).publishAfterCommit(event)));
-		int calls = Collections.frequency(received(this.sender), event.id());
-		// Spring skips its listener after a reactive callback has failed
-		if (access != Access.R2DBC || ending != Ending.FAILED_CALLBACK) {
-			assertThat(calls).as("calls of Spring's listener").isEqualTo(ending.storesRow() ? 1 : 0);
-		}
-		Bought marker = new Bought(UUID.randomUUID());
-		events.publish(marker);
-		Awaitility.await().until(() -> received(this.receiver).contains(marker));
-		this.cluster.settle();
-		assertThat(received(this.receiver)).filteredOn(event::equals).as("remote events").hasSize(calls);
-		assertThat(received(this.sender)).filteredOn(event::equals).as("local events").hasSize(calls);
-		assertThat(futures).allMatch((future) -> future.isCancelled() == (calls == 0));
+		run(access, ending, () -> futures.add(events.publishAfterCommit(event)),
+				() -> this.sender.getBean(ReactiveClusterEventPublisher.class).publishAfterCommit(event));
+		// Spring reports no end after a reactive callback has failed
+		assertPublished(event, futures,
+				ending.storesRow() && (access != Access.R2DBC || ending != Ending.FAILED_CALLBACK));
 		assertThat(Warnings.in(output)).isEmpty();
 	}
 
 	@ParameterizedTest
 	@MethodSource("endings")
-	void evictionShouldBeSentOnceWhenTheTransactionEnds(Access access, Ending ending, CapturedOutput output) {
+	void evictionShouldBeSentWhenTheTransactionEnds(Access access, Ending ending, CapturedOutput output) {
 		Shop shop = this.sender.getBean(Shop.class);
 		UUID key = UUID.randomUUID();
 		cache(this.receiver).put(key, "old");
@@ -136,11 +88,12 @@ class TransactionEndingContractTests {
 	void entryThatIsReadDuringAReactiveCallbackShouldBeEvicted() {
 		UUID key = UUID.randomUUID();
 		List<Cache> caches = List.of(cache(this.sender), cache(this.receiver));
-		this.database.withR2dbc(Ending.COMMIT,
-				this.sender.getBean(Shop.class).evictLater(key).then(Database.afterCommit(() -> {
-					this.cluster.settle();
-					caches.forEach((cache) -> cache.put(key, "old"));
-				})));
+		this.database
+			.withR2dbc(Ending.COMMIT, this.sender.getBean(Shop.class).evictLater(key).then(Database.afterCommit(() -> {
+				this.cluster.settle();
+				caches.forEach((cache) -> cache.put(key, "old"));
+			})))
+			.block();
 		assertThat(this.database.takeRow()).isTrue();
 		Awaitility.await().untilAsserted(() -> assertThat(caches).allMatch((cache) -> cache.get(key) == null));
 	}
@@ -150,7 +103,7 @@ class TransactionEndingContractTests {
 			switch (access) {
 				case JDBC -> this.database.withJdbc(ending, work);
 				case JPA -> this.database.withJpa(ending, work);
-				case R2DBC -> this.database.withR2dbc(ending, Mono.defer(reactiveWork));
+				case R2DBC -> this.database.withR2dbc(ending, Mono.defer(reactiveWork)).block();
 			}
 		});
 		assertThat(this.database.takeRow()).as("the row is stored").isEqualTo(ending.storesRow());
@@ -158,54 +111,8 @@ class TransactionEndingContractTests {
 			.isEqualTo(ending == Ending.COMMIT || ending == Ending.CANCELLATION);
 	}
 
-	private static List<Object> received(ApplicationContext instance) {
-		return instance.getBean(Shop.class).received();
-	}
-
 	private static Cache cache(ApplicationContext instance) {
 		return instance.getBean(CacheManager.class).getCache("purchases");
-	}
-
-	enum Access {
-
-		JDBC, JPA, R2DBC
-
-	}
-
-	@ClusterEvent("bought")
-	record Bought(UUID id) {
-	}
-
-	@EnableAutoConfiguration
-	@EnableCaching
-	@EnableTransactionManagement
-	static class Shop {
-
-		private final List<Object> received = new CopyOnWriteArrayList<>();
-
-		List<Object> received() {
-			return this.received;
-		}
-
-		@TransactionalEventListener
-		void committed(UUID id) {
-			this.received.add(id);
-		}
-
-		@EventListener
-		void bought(Bought event) {
-			this.received.add(event);
-		}
-
-		@CacheEvict("purchases")
-		void evict(UUID key) {
-		}
-
-		@CacheEvict("purchases")
-		Mono<Void> evictLater(UUID key) {
-			return Mono.empty();
-		}
-
 	}
 
 }
