@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.concurrent.LogThrottle;
 import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
@@ -47,6 +48,8 @@ final class Subscription {
 	private final OwnedThreads threads = new OwnedThreads();
 
 	private final ThreadPoolExecutor thread = this.threads.pool("gossip-phoenix-listener-", 1, Integer.MAX_VALUE);
+
+	private final RetryingExecutor executor = new RetryingExecutor(this.thread);
 
 	private final LogThrottle failures = new LogThrottle(10, Duration.ofSeconds(1), System.nanoTime());
 
@@ -104,7 +107,7 @@ final class Subscription {
 			return;
 		}
 		this.statistics.count(Statistics.Result.RECEIVED, 1);
-		this.thread.execute(() -> {
+		this.executor.execute(() -> {
 			try {
 				deliver(topic, envelope.get());
 			}
@@ -183,11 +186,12 @@ final class Subscription {
 	}
 
 	void close() {
-		int dropped = this.thread.getQueue().drainTo(new ArrayList<>());
+		int dropped = this.executor.discard() + this.thread.getQueue().drainTo(new ArrayList<>());
 		if (dropped > 0) {
 			this.statistics.count(Statistics.Result.MISSED, dropped);
-			logger.warn("Dropped %d Phoenix broadcasts on '%s' at shutdown, because the listener was still busy"
-				.formatted(dropped, this.pattern));
+			logger.warn(
+					"Dropped %d Phoenix broadcasts on '%s' at shutdown, because the listener was still busy or had no thread"
+						.formatted(dropped, this.pattern));
 		}
 		this.threads.shutDown(this.thread);
 	}

@@ -347,7 +347,7 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 			int dropped = inbox.discard();
 			if (dropped > 0 && this.policy.has(ChannelPolicy.Option.MATTERS_AT_SHUTDOWN)) {
 				this.statistics.warn("dropped", "",
-						"Dropped %d received %s at shutdown, because a listener was still busy. Move slow work out of the listeners."
+						"Dropped %d received %s at shutdown, because a listener was still busy or had no thread. Move slow work out of the listeners."
 							.formatted(dropped, this.policy.items()));
 			}
 		}

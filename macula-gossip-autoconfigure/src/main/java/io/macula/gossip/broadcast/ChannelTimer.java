@@ -5,6 +5,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.concurrent.RetryingExecutor;
 
 /**
  * The timer that sends one channel's delayed batches. All outboxes share its thread, so
@@ -31,6 +32,19 @@ class ChannelTimer {
 		}
 		catch (RejectedExecutionException | Error ex) {
 			return false;
+		}
+	}
+
+	/**
+	 * Run a task after a delay, or later if the thread cannot start. Does nothing if this
+	 * timer is closed.
+	 */
+	void scheduleOrKeep(Runnable task, long nanos) {
+		try {
+			new RetryingExecutor((kept) -> this.timer.schedule(kept, nanos, TimeUnit.NANOSECONDS)).execute(task);
+		}
+		catch (RejectedExecutionException ex) {
+			// The channel has been destroyed
 		}
 	}
 

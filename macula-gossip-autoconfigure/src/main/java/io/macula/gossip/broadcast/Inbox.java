@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.support.ListenerWatch;
 import org.apache.commons.logging.Log;
@@ -36,7 +37,7 @@ final class Inbox {
 
 	private final Receiver receiver;
 
-	private final Executor thread;
+	private final RetryingExecutor thread;
 
 	private final Statistics statistics;
 
@@ -65,7 +66,7 @@ final class Inbox {
 	Inbox(Receiver receiver, Executor thread, Statistics statistics, ListenerWatch watch) {
 		this.watch = watch;
 		this.receiver = receiver;
-		this.thread = thread;
+		this.thread = new RetryingExecutor(thread);
 		this.statistics = statistics;
 	}
 
@@ -214,7 +215,10 @@ final class Inbox {
 	private void add(int size, Runnable action) {
 		this.bytes += size;
 		this.queue.add(new Task(size, action));
-		if (!this.working) {
+		if (this.working) {
+			this.thread.retry();
+		}
+		else {
 			this.thread.execute(this::work);
 			this.working = true;
 		}

@@ -9,18 +9,19 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;
 import io.grpc.StatusOr;
-import io.grpc.SynchronizationContext;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.cloud.NodeAddresses;
 import io.macula.gossip.cloud.ServiceNames;
+import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.support.JoinProgress;
 import io.macula.gossip.support.ServiceInternals;
 import org.apache.commons.logging.Log;
@@ -65,7 +66,7 @@ final class GossipNameResolver extends NameResolver {
 
 	private boolean failed;
 
-	private SynchronizationContext.@Nullable ScheduledHandle retry;
+	private boolean retryPending;
 
 	private Set<String> problems = Set.of();
 
@@ -123,17 +124,17 @@ final class GossipNameResolver extends NameResolver {
 		}
 		this.resolving = true;
 		this.resolved = this.cluster.getTrustedNodes();
-		CompletableFuture.supplyAsync(this::lookUp, Objects.requireNonNull(this.args.getOffloadExecutor()))
-			.whenCompleteAsync((addresses, failure) -> {
-				this.resolving = false;
-				if (this.listener != null && failure != null) {
-					this.listener.onError(unavailable().withCause(failure));
-				}
-				else if (this.listener != null) {
-					report(addresses, this.listener);
-				}
-				update();
-			}, this.args.getSynchronizationContext());
+		Executor offload = new RetryingExecutor(Objects.requireNonNull(this.args.getOffloadExecutor()));
+		CompletableFuture.supplyAsync(this::lookUp, offload).whenCompleteAsync((addresses, failure) -> {
+			this.resolving = false;
+			if (this.listener != null && failure != null) {
+				this.listener.onError(unavailable().withCause(failure));
+			}
+			else if (this.listener != null) {
+				report(addresses, this.listener);
+			}
+			update();
+		}, this.args.getSynchronizationContext());
 	}
 
 	private void report(List<EquivalentAddressGroup> addresses, Listener2 listener) {
@@ -161,11 +162,15 @@ final class GossipNameResolver extends NameResolver {
 	 * Repeat the look-up, because DNS and the end of joining change no node.
 	 */
 	private void retryLater() {
-		if (this.retry == null || !this.retry.isPending()) {
-			this.retry = this.args.getSynchronizationContext().schedule(() -> {
+		if (!this.retryPending) {
+			Executor later = new RetryingExecutor((task) -> this.args.getScheduledExecutorService()
+				.schedule(task, RETRY_MILLIS, TimeUnit.MILLISECONDS));
+			later.execute(() -> this.args.getSynchronizationContext().execute(() -> {
+				this.retryPending = false;
 				this.resolved = null;
 				update();
-			}, RETRY_MILLIS, TimeUnit.MILLISECONDS, this.args.getScheduledExecutorService());
+			}));
+			this.retryPending = true;
 		}
 	}
 

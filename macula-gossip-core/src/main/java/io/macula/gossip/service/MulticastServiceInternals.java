@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -12,6 +13,7 @@ import java.util.function.Supplier;
 
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.membership.Readiness;
 import io.macula.gossip.service.config.GossipSettings;
@@ -67,8 +69,9 @@ final class MulticastServiceInternals implements ServiceInternals {
 
 	@Override
 	public Runnable watchTrustedNodes(Runnable task, ScheduledExecutorService executor) {
+		Executor retrying = new RetryingExecutor(executor);
 		// A rejection stays in the future, and does not reach the gossip loop
-		Runnable watcher = () -> CompletableFuture.completedFuture(true).thenRunAsync(task, executor);
+		Runnable watcher = () -> CompletableFuture.completedFuture(true).thenRunAsync(task, retrying);
 		this.local.watchers().add(watcher);
 		return () -> this.local.watchers().remove(watcher);
 	}

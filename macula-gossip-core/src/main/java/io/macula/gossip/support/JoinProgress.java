@@ -91,7 +91,7 @@ public final class JoinProgress {
 				later.execute(() -> poll(done, later, result));
 			}
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | OutOfMemoryError ex) {
 			result.completeExceptionally(ex);
 		}
 	}

@@ -22,6 +22,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.broadcast.Audience;
 import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
@@ -323,6 +324,7 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 	}
 
 	private void tick() {
+		RetryingExecutor.retryAll();
 		update(this.loop::tick);
 		act();
 	}

@@ -3,12 +3,14 @@ package io.macula.gossip.leader.election;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.Internal;
 import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.job.RunningJobs;
 import io.macula.gossip.leader.job.StopLog;
@@ -130,12 +132,24 @@ public final class LeaderShutdown implements SmartLifecycle {
 		}
 		long start = System.nanoTime();
 		LeadershipEvents events = listeners ? runner.events() : null;
-		this.waiting.execute(() -> {
+		long deadline = start + Handover.TIMEOUT.toNanos();
+		// Without a thread, each retry checks whether the wait is over. Waiting on this
+		// thread would delay the other beans of the phase, and ignore Spring's timeout.
+		Executor unlessOver = new RetryingExecutor((wait) -> {
+			if (System.nanoTime() - deadline >= 0
+					|| (jobs.isDone() && (events == null || !events.hasListenersToAwait()))) {
+				callback.run();
+			}
+			else {
+				this.waiting.execute(wait);
+			}
+		});
+		unlessOver.execute(() -> {
 			try {
 				await(events, jobs, start + StopLog.DELAY.toNanos());
 				if (!Thread.currentThread().isInterrupted()) {
 					StopLog.waitingFor(jobs.remaining(), (events != null) ? events.awaitedListener() : null);
-					await(events, jobs, start + Handover.TIMEOUT.toNanos());
+					await(events, jobs, deadline);
 				}
 			}
 			finally {

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
@@ -38,7 +39,9 @@ final class LeadershipEvents implements Candidate.Listeners {
 
 	private final OwnedThreads threads = new OwnedThreads();
 
-	private final ExecutorService executor = this.threads.elastic("gossip-leader-events-");
+	private final ExecutorService pool = this.threads.elastic("gossip-leader-events-");
+
+	private final RetryingExecutor executor = new RetryingExecutor(this.pool);
 
 	private CompletableFuture<Boolean> last = CompletableFuture.completedFuture(true);
 
@@ -136,6 +139,7 @@ final class LeadershipEvents implements Candidate.Listeners {
 		try {
 			skipClosingListener();
 			while (hasListenersToAwait() && deadline - System.nanoTime() > 0) {
+				this.executor.retry();
 				// Nothing signals that a listener has called System.exit
 				TimeUnit.NANOSECONDS.timedWait(this, Math.min(POLL.toNanos(), deadline - System.nanoTime()));
 				skipClosingListener();
@@ -155,7 +159,11 @@ final class LeadershipEvents implements Candidate.Listeners {
 	}
 
 	void close() {
-		this.threads.shutDown(this.executor);
+		if (this.executor.discard() > 0) {
+			logger
+				.warn("Dropped a leadership event at shutdown, because no thread could be started for its listeners.");
+		}
+		this.threads.shutDown(this.pool);
 	}
 
 	private record Delivery(ApplicationEvent event, Thread thread, CompletableFuture<Boolean> done) {

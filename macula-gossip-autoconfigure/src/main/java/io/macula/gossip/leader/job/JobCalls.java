@@ -1,8 +1,6 @@
 package io.macula.gossip.leader.job;
 
 import java.util.Objects;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -12,6 +10,7 @@ import java.util.stream.Stream;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.reactive.ReactiveMethod;
@@ -38,9 +37,7 @@ public final class JobCalls {
 
 	private final JobScheduling defaultScheduling;
 
-	private final OwnedThreads threads = new OwnedThreads();
-
-	private final ExecutorService startUpTasks = this.threads.pool("gossip-leader-start-up-", 1, Integer.MAX_VALUE);
+	private final CatchUpExecutor catchUps;
 
 	private final OwnedThreads listenerThreads = new OwnedThreads();
 
@@ -63,8 +60,11 @@ public final class JobCalls {
 		this.defaultScheduling = new JobScheduling(beans);
 		this.scheduling = SingletonSupplier
 			.of(() -> beans.getBeanProvider(JobScheduling.class).getIfUnique(() -> this.defaultScheduling));
-		this.jobs = new LeaderJobs((catchUp) -> JobGate.of(beans.getBean(Leadership.class), catchUp), this::submit,
-				this.listeners, logger);
+		this.catchUps = new CatchUpExecutor(this.scheduling);
+		this.jobs = new LeaderJobs((catchUp) -> JobGate.of(beans.getBean(Leadership.class), () -> {
+			this.catchUps.keepLostTasks();
+			catchUp.run();
+		}), this.catchUps::execute, new RetryingExecutor(this.listeners), logger);
 		// Calls that remain at shutdown are reported
 		this.listeners.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
 	}
@@ -219,24 +219,10 @@ public final class JobCalls {
 		return cutOff;
 	}
 
-	private void submit(FirstRun firstRun, Runnable task) {
-		try {
-			if (firstRun.scheduled()) {
-				this.scheduling.get().execute(firstRun.scheduler(), task);
-			}
-			else {
-				this.startUpTasks.execute(task);
-			}
-		}
-		catch (RejectedExecutionException ex) {
-			logger.debug("Not starting a catch-up run, because the application is stopping", ex);
-		}
-	}
-
 	void close() {
 		this.jobs.close();
 		this.listenerThreads.shutDown(this.listeners);
-		this.threads.shutDown(this.startUpTasks);
+		this.catchUps.close();
 		this.defaultScheduling.destroy();
 	}
 

@@ -2,8 +2,10 @@ package io.macula.gossip.leader.job;
 
 import java.lang.reflect.Method;
 import java.time.Instant;
+import java.util.concurrent.Future;
 
 import io.macula.gossip.Internal;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
@@ -41,10 +43,11 @@ public final class JobScheduling implements SchedulingConfigurer, DisposableBean
 	/**
 	 * Run a task behind those that are due on a scheduler.
 	 * @param qualifier names the scheduler; empty for the default one
+	 * @return its future, which a mocked scheduler does not have
 	 */
-	void execute(String qualifier, Runnable task) {
+	@Nullable Future<?> execute(String qualifier, Runnable task) {
 		TaskScheduler scheduler = this.registrar.getScheduler();
-		((scheduler != null) ? scheduler : this.router).schedule(new Qualified(qualifier, task), Instant.now());
+		return ((scheduler != null) ? scheduler : this.router).schedule(new Qualified(qualifier, task), Instant.now());
 	}
 
 	@Override

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 
 import io.macula.gossip.EventStatistics;
 import io.macula.gossip.GossipEvent;
+import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import io.macula.gossip.support.ListenerWatch;
@@ -80,12 +81,13 @@ public final class EventDispatchers {
 	}
 
 	/**
-	 * Resume deliveries that found no thread, and report blocked listeners. Called once
-	 * in each interval.
+	 * Resume the work that found no thread, and report blocked listeners. Called with
+	 * each poll of the network.
 	 */
 	public void check() {
 		this.features.forEach(EventDispatcher::resume);
 		this.application.resume();
+		RetryingExecutor.retryAll();
 		this.watches.forEach((watch) -> watch.check(System.nanoTime()));
 	}
 

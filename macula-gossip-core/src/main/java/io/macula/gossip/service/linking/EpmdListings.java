@@ -4,9 +4,11 @@ import java.net.InetAddress;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Predicate;
 
+import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.distribution.epmd.EpmdClient;
 import io.macula.gossip.distribution.epmd.EpmdException;
 import io.macula.gossip.distribution.epmd.EpmdSettings;
@@ -25,6 +27,8 @@ final class EpmdListings {
 
 	private final ThreadPoolExecutor threads;
 
+	private final Executor executor;
+
 	private final Runnable changed;
 
 	private final Map<InetAddress, Set<String>> names = new ConcurrentHashMap<>();
@@ -36,6 +40,7 @@ final class EpmdListings {
 		this.threads = settings.threads()
 			.pool("gossip-" + settings.cluster() + "-epmd-names", THREADS, Integer.MAX_VALUE);
 		this.threads.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+		this.executor = new RetryingExecutor(this.threads);
 		this.changed = changed;
 	}
 
@@ -44,7 +49,7 @@ final class EpmdListings {
 	 */
 	Set<String> of(InetAddress host) {
 		if (this.fetching.add(host)) {
-			this.threads.execute(() -> fetch(host));
+			this.executor.execute(() -> fetch(host));
 		}
 		return this.names.getOrDefault(host, Set.of());
 	}

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.membership.PublishedMetadata;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ final class MetadataExchange {
 
 	private final ExecutorService thread;
 
-	private final Executor executor;
+	private final RetryingExecutor executor;
 
 	private volatile boolean closed;
 
@@ -72,7 +73,7 @@ final class MetadataExchange {
 		this.send = send;
 		this.failed = failed;
 		this.thread = thread;
-		this.executor = tracking.apply(this.thread);
+		this.executor = new RetryingExecutor(tracking.apply(this.thread));
 		this.nameOnly = new PublishedMetadata(application, Map.of());
 	}
 
@@ -133,6 +134,9 @@ final class MetadataExchange {
 						this.pending.clear();
 					}
 				}
+			}
+			else {
+				this.executor.retry();
 			}
 		}
 	}

@@ -1,0 +1,71 @@
+package io.macula.gossip.contract.shortage;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+
+import io.macula.gossip.concurrent.IsolatedThreads;
+import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.contract.Warnings;
+import io.macula.gossip.testing.ThreadShortage;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.mockito.Answers;
+import org.mockito.MockedStatic;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mockStatic;
+
+/**
+ * Starts instances that can run out of threads. Work for which no thread can start is
+ * kept, and runs once and in order when one can. The log says so once.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+abstract class AbstractShortageContract {
+
+	/** Below the timeouts of a handover and of a shutdown phase. */
+	static final Duration RECOVERY = Duration.ofSeconds(15);
+
+	final Cluster cluster = Cluster.onLoopback();
+
+	final ThreadShortage shortage = new ThreadShortage();
+
+	@AfterEach
+	void close() {
+		this.shortage.end();
+		this.cluster.close();
+	}
+
+	/**
+	 * Start an instance whose pools are subject to the shortage.
+	 */
+	ConfigurableApplicationContext limited(Supplier<ConfigurableApplicationContext> start) {
+		try (MockedStatic<IsolatedThreads> threads = mockStatic(IsolatedThreads.class, Answers.CALLS_REAL_METHODS)) {
+			threads.when(() -> IsolatedThreads.platform(any())).thenReturn(this.shortage);
+			return start.get();
+		}
+	}
+
+	void endAfterFailureOf(String thread) {
+		this.shortage.awaitFailure(thread);
+		this.shortage.end();
+	}
+
+	static void assertCalls(List<String> calls, String... expected) {
+		Awaitility.await()
+			.atMost(RECOVERY)
+			.during(Duration.ofMillis(300))
+			.untilAsserted(() -> assertThat(calls).containsExactly(expected));
+	}
+
+	static void assertLoggedOnce(CapturedOutput output) {
+		assertThat(Warnings.in(output)).filteredOn((line) -> line.contains("Failed to start a thread")).hasSize(1);
+	}
+
+}

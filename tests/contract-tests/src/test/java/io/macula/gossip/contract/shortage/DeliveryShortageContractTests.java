@@ -1,0 +1,119 @@
+package io.macula.gossip.contract.shortage;
+
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.cache.ClusterCaches;
+import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.event.ClusterEvent;
+import io.macula.gossip.event.ClusterEventPublisher;
+import io.macula.gossip.event.PublishResult;
+import io.macula.gossip.testing.TestTransactions;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.EventListener;
+import org.springframework.util.StringUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+/**
+ * Tests events, evictions and readiness during a shortage of threads.
+ */
+class DeliveryShortageContractTests extends AbstractShortageContract {
+
+	@Test
+	void receivedEventsAndEvictionsShouldNotWaitForTheNextOne(CapturedOutput output) {
+		ApplicationContext sender = start();
+		ApplicationContext receiver = limited(this::start);
+		Cache cache = receiver.getBean(CacheManager.class).getCache("prices");
+		cache.put("book", "old");
+		this.shortage.beginWithout("gossip-broadcast");
+		publish(sender, "first");
+		publish(sender, "second");
+		sender.getBean(ClusterCaches.class).evict("prices", "book");
+		this.shortage.awaitFailure("broadcast-cache");
+		endAfterFailureOf("broadcast-events");
+		assertCalls(received(receiver), "first", "second");
+		Awaitility.await().atMost(RECOVERY).until(() -> cache.get("book") == null);
+		assertLoggedOnce(output);
+	}
+
+	@Test
+	void standaloneInstanceShouldGetItsEventAfterACommit(CapturedOutput output) {
+		ApplicationContext alone = limited(() -> start("macula.gossip.standalone=true"));
+		this.shortage.begin();
+		TestTransactions
+			.commit(() -> alone.getBean(ClusterEventPublisher.class).publishAfterCommit(new Changed("own")));
+		endAfterFailureOf("broadcast-events");
+		assertCalls(received(alone), "own");
+		assertLoggedOnce(output);
+	}
+
+	@Test
+	void eventOfAJoiningNodeShouldCompleteItsFuture() {
+		ApplicationContext joining = limited(
+				() -> this.cluster.start(Prices.class, "macula.gossip.auto-startup=false"));
+		Cluster.service(joining).start();
+		this.shortage.begin();
+		CompletableFuture<PublishResult> result = publish(joining, "early");
+		endAfterFailureOf("events-timer");
+		assertThat(result).succeedsWithin(RECOVERY);
+	}
+
+	@Test
+	void changeOfReadinessShouldArrive(CapturedOutput output) {
+		GossipClusterService other = Cluster.service(start());
+		GossipClusterService changing = Cluster.service(limited(this::start));
+		Callable<Boolean> ready = () -> other.getNode(changing.getNodeName()).orElseThrow().isReady();
+		Awaitility.await().until(ready);
+		this.shortage.beginWithout("-metadata");
+		assertThatNoException().isThrownBy(() -> changing.setReady(false));
+		endAfterFailureOf("-metadata");
+		Awaitility.await().atMost(RECOVERY).until(() -> !ready.call());
+		assertLoggedOnce(output);
+	}
+
+	private ConfigurableApplicationContext start(String... properties) {
+		return this.cluster.start(Prices.class,
+				StringUtils.concatenateStringArrays(properties, new String[] { "macula.gossip.cache.names=prices",
+						"macula.gossip.interval=200ms", "macula.gossip.failure-detection.probe-timeout=30s" }));
+	}
+
+	private static CompletableFuture<PublishResult> publish(ApplicationContext instance, String item) {
+		return instance.getBean(ClusterEventPublisher.class).publish(new Changed(item));
+	}
+
+	private static List<String> received(ApplicationContext instance) {
+		return instance.getBean(Prices.class).received;
+	}
+
+	@ClusterEvent("changed")
+	record Changed(String item) {
+	}
+
+	@EnableAutoConfiguration
+	@EnableCaching
+	static class Prices {
+
+		private final List<String> received = new CopyOnWriteArrayList<>();
+
+		@EventListener
+		void changed(Changed event) {
+			this.received.add(event.item());
+		}
+
+	}
+
+}
