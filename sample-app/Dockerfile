@@ -12,4 +12,4 @@ USER 1000:1000
 EXPOSE 8080
 
 # Exec form, so that the JVM is process 1 and receives SIGTERM from `docker stop`
-ENTRYPOINT ["java", "-jar", "sample-app.jar"]
+ENTRYPOINT ["java", "-XX:+ExitOnOutOfMemoryError", "-jar", "sample-app.jar"]

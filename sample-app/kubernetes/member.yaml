@@ -14,7 +14,7 @@ spec:
           env:
             - { name: MACULA_GOSSIP_PEERS, value: gossip }
             - { name: MACULA_GOSSIP_DISTRIBUTION_PORT, value: "9100" }
-            - { name: JAVA_TOOL_OPTIONS, value: -Dsun.net.inetaddr.ttl=2 }
+            - { name: JAVA_TOOL_OPTIONS, value: "-Dsun.net.inetaddr.ttl=2 -XX:+ExitOnOutOfMemoryError" }
           envFrom:
             - secretRef: { name: macula-gossip }
           startupProbe:
