@@ -34,7 +34,7 @@ class PublishedJavadocTests {
 		List<String> internal = new ArrayList<>();
 		List<String> excluded = new ArrayList<>();
 		try (Stream<Path> files = Files.walk(sources)) {
-			for (Path file : files.filter(Files::isRegularFile).toList()) {
+			for (Path file : files.filter((each) -> each.toString().endsWith(".java")).toList()) {
 				String name = sources.relativize(file).toString().replace('\\', '/');
 				if (includes.isEmpty() || matches(includes, name)) {
 					if (Files.readAllLines(file).contains("@Internal")) {

@@ -9,13 +9,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.NodeName;
 import io.macula.gossip.fixture.FaultyReception;
 import io.macula.gossip.fixture.TestCluster;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.multicast.GroupChannel.Arrival;
 import io.macula.gossip.service.diagnostics.ClusterHealth;
-import io.macula.gossip.testing.GroupBinding;
-import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.Stopwatch;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -70,32 +69,22 @@ class ReceiveOutageTests {
 	 * queued at the other.
 	 */
 	@Test
-	@Requires(GroupBinding.class)
 	void nodeThatHasLeftShouldStayDownWhenItsOldAnnouncementArrivesLate() throws Exception {
-		GossipClusterService node = node(Duration.ofSeconds(1));
-		GossipClusterService other = this.cluster.node("b@127.0.0.1",
-				(builder) -> builder.peers(List.of("127.0.0.1:" + this.cluster.port())));
-		Set<Arrival> arrivals = ConcurrentHashMap.newKeySet();
-		this.network.receiveBy((channel, buffer, timeout, handler) -> channel.receive(buffer, timeout,
-				(datagram, source, arrival, origin) -> {
-					if (!origin.own()) {
-						arrivals.add(arrival);
-					}
-					handler.received(datagram, source, arrival, origin);
-				}));
-		other.start();
-		// Start the node under test last. When nodes share a host and a port, only the
-		// last node to start receives unicast datagrams.
-		node.start();
-		awaitUp(node, other);
-		Awaitility.await().until(() -> arrivals.containsAll(Set.of(Arrival.GROUP, Arrival.UNICAST)));
-		Runnable release = this.network.hold();
+		Observed first = startObserved("a@127.0.0.1");
+		Observed second = startObserved("b@127.0.0.1");
+		// The system decides which of the nodes that share a port receives unicast
+		Awaitility.await().until(() -> first.usesBothSockets() || second.usesBothSockets());
+		Observed node = first.usesBothSockets() ? first : second;
+		GossipClusterService other = ((node == first) ? second : first).service();
+		NodeName name = other.getNodeName();
+		awaitUp(node.service(), other);
+		Runnable release = node.network().hold();
 		other.broadcastNow();
 		other.stop();
 		release.run();
-		Awaitility.await().during(TestCluster.INTERVAL.multipliedBy(5)).until(() -> this.recorder.events.size() >= 3);
-		assertThat(this.recorder.events).containsExactly("NodeDiscoveredEvent b@127.0.0.1", "NodeUpEvent b@127.0.0.1",
-				"NodeDownEvent b@127.0.0.1 LEFT");
+		Awaitility.await().during(TestCluster.INTERVAL.multipliedBy(5)).until(() -> node.recorder().events.size() >= 3);
+		assertThat(node.recorder().events).containsExactly("NodeDiscoveredEvent " + name, "NodeUpEvent " + name,
+				"NodeDownEvent " + name + " LEFT");
 	}
 
 	@Test
@@ -123,8 +112,37 @@ class ReceiveOutageTests {
 				(builder) -> builder.interval(interval).transport(this.network).listener(this.recorder));
 	}
 
+	private Observed startObserved(String name) {
+		FaultyReception network = new FaultyReception();
+		TestCluster.Recorder recorder = new TestCluster.Recorder();
+		Set<Arrival> arrivals = ConcurrentHashMap.newKeySet();
+		network.receiveBy((channel, buffer, timeout, handler) -> channel.receive(buffer, timeout,
+				(datagram, source, arrival, origin) -> {
+					if (!origin.own()) {
+						arrivals.add(arrival);
+					}
+					handler.received(datagram, source, arrival, origin);
+				}));
+		GossipClusterService service = this.cluster.node(name,
+				(builder) -> builder.interval(Duration.ofSeconds(1))
+					.peers(List.of("127.0.0.1:" + this.cluster.port()))
+					.transport(network)
+					.listener(recorder));
+		service.start();
+		return new Observed(service, network, recorder, arrivals);
+	}
+
 	private static void awaitUp(GossipClusterService node, GossipClusterService other) {
 		Awaitility.await().until(() -> node.getConnected().equals(Set.of(other.getNodeName())));
+	}
+
+	private record Observed(GossipClusterService service, FaultyReception network, TestCluster.Recorder recorder,
+			Set<Arrival> arrivals) {
+
+		boolean usesBothSockets() {
+			return this.arrivals.containsAll(Set.of(Arrival.GROUP, Arrival.UNICAST));
+		}
+
 	}
 
 }

@@ -6,6 +6,8 @@ import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,15 +70,15 @@ class ReceiveSocketsTests {
 			sockets.add(this.healthy, Arrival.UNICAST, (source) -> true);
 			List<IOException> failures = new ArrayList<>();
 			send("to nobody", this.broken);
+			awaitArrival(this.broken);
 			long start = System.nanoTime();
 			for (int i = 0; i < 100; i++) {
 				send("hello " + i, this.healthy);
-				IOException failure = receive(sockets);
 				while (this.received.size() <= i) {
-					failure = (failure != null) ? failure : receive(sockets);
-				}
-				if (failure != null) {
-					failures.add(failure);
+					IOException failure = receive(sockets);
+					if (failure != null) {
+						failures.add(failure);
+					}
 				}
 			}
 			long maxAttempts = Duration.ofNanos(System.nanoTime() - start).toMillis() / 500 + 1;
@@ -114,6 +116,7 @@ class ReceiveSocketsTests {
 			}
 			sockets.add(this.healthy, Arrival.UNICAST, (source) -> true);
 			send("hello", this.healthy);
+			awaitArrival(this.healthy);
 			receive(sockets);
 			receive(sockets);
 			assertThat(this.received).contains("hello");
@@ -155,6 +158,16 @@ class ReceiveSocketsTests {
 
 	private void send(String text, DatagramChannel receiver) throws IOException {
 		this.sender.send(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)), receiver.getLocalAddress());
+	}
+
+	/**
+	 * Even on loopback, a datagram can arrive after {@code send} has returned.
+	 */
+	private static void awaitArrival(DatagramChannel receiver) throws IOException {
+		try (Selector selector = Selector.open()) {
+			receiver.register(selector, SelectionKey.OP_READ);
+			assertThat(selector.select(Duration.ofSeconds(30).toMillis())).as("sockets with a datagram").isOne();
+		}
 	}
 
 	private static DatagramChannel socket() throws IOException {

@@ -284,7 +284,7 @@ class AdmissionAttackTests {
 		InetAddress loopback = InetAddress.getLoopbackAddress();
 		DatagramChannel groupListener = DatagramChannel.open(StandardProtocolFamily.INET);
 		groupListener.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-		groupListener.bind(new InetSocketAddress("230.1.1.251", this.cluster.port()));
+		groupListener.bind(new InetSocketAddress(this.cluster.port()));
 		groupListener.join(InetAddress.getByName("230.1.1.251"), NetworkInterface.getByInetAddress(loopback));
 		return groupListener;
 	}
