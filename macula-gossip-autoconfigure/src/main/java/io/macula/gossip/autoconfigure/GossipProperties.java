@@ -161,7 +161,7 @@ public class GossipProperties {
 	private final DistributionProperties distribution = new DistributionProperties();
 
 	@NestedConfigurationProperty
-	private final FailureDetectionSettings failureDetection = new FailureDetectionSettings();
+	private FailureDetectionSettings failureDetection = new FailureDetectionSettings();
 
 	@NestedConfigurationProperty
 	private final CacheEvictionProperties cache = new CacheEvictionProperties();
@@ -365,6 +365,11 @@ public class GossipProperties {
 
 	public FailureDetectionSettings getFailureDetection() {
 		return this.failureDetection;
+	}
+
+	// The configprops endpoint omits a group from another package unless it has a setter
+	public void setFailureDetection(FailureDetectionSettings failureDetection) {
+		this.failureDetection = failureDetection;
 	}
 
 	public CacheEvictionProperties getCache() {

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
+import org.springframework.boot.actuate.context.properties.ConfigurationPropertiesReportEndpoint;
+import org.springframework.boot.actuate.endpoint.Show;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.BindHandler;
@@ -31,6 +33,7 @@ import org.springframework.boot.context.properties.bind.handler.NoUnboundElement
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.core.Conventions;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.io.ByteArrayResource;
@@ -78,6 +81,30 @@ class DocumentedPropertiesTests {
 		defaults
 			.forEach((name, value) -> assertThat(documented).as("properties.md shows the actual default of %s", name)
 				.containsEntry(name, "`" + value + "`"));
+	}
+
+	@Test
+	void configpropsEndpointShouldShowEveryDocumentedGroup() throws IOException {
+		List<String> groups = properties("!@.deprecation", "name").keySet()
+			.stream()
+			.filter((name) -> name.contains("."))
+			.map((name) -> Conventions.attributeNameToPropertyName(name.substring(0, name.lastIndexOf('.'))))
+			.distinct()
+			.toList();
+		this.contextRunner.withPropertyValues("macula.gossip.failure-detection.probe-timeout=17s")
+			.withBean(ConfigurationPropertiesReportEndpoint.class,
+					() -> new ConfigurationPropertiesReportEndpoint(List.of(), Show.ALWAYS))
+			.run((context) -> {
+				Map<String, Object> shown = context.getBean(ConfigurationPropertiesReportEndpoint.class)
+					.configurationProperties()
+					.getContexts()
+					.get(context.getId())
+					.getBeans()
+					.get(context.getBeanNamesForType(GossipProperties.class)[0])
+					.getProperties();
+				assertThat(groups).isNotEmpty().allSatisfy((group) -> assertThat(shown).extracting(group).isNotNull());
+				assertThat(shown).extracting("failureDetection.probeTimeout").isEqualTo("PT17S");
+			});
 	}
 
 	@Test
