@@ -6,9 +6,7 @@ import java.util.function.UnaryOperator;
 import io.macula.gossip.Encryption;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.service.GossipClusterBuilder;
-import io.macula.gossip.testing.GroupBinding;
 import io.macula.gossip.testing.Loopback;
-import io.macula.gossip.testing.Requires;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +18,6 @@ class LinkedNodesReportTests {
 
 	@ParameterizedTest
 	@CsvSource({ "PREFERRED,true", "OFF,false" })
-	@Requires(GroupBinding.class)
 	void endpointShouldShowWhetherLinksAreEncrypted(Encryption encryption, boolean encrypted) {
 		try (LoopbackNodes nodes = new LoopbackNodes()) {
 			UnaryOperator<GossipClusterBuilder> viaSeed = (builder) -> builder.port(Loopback.freePort())

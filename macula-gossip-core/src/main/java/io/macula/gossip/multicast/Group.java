@@ -35,6 +35,15 @@ record Group(InetAddress address, int port, int ttl) {
 		return this.address instanceof Inet6Address && !isLinkScoped();
 	}
 
+	/**
+	 * Return whether this group's receivers are bound to the IPv4 wildcard address.
+	 * Windows may pass them a unicast datagram, unless another socket is bound to its
+	 * address.
+	 */
+	boolean bindsIpv4Wildcard() {
+		return WINDOWS && this.address instanceof Inet4Address && !isBroadcast();
+	}
+
 	private boolean isLinkScoped() {
 		return this.address.isMCLinkLocal() || this.address.isMCNodeLocal();
 	}

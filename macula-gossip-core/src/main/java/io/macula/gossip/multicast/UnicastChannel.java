@@ -47,6 +47,11 @@ final class UnicastChannel implements Closeable {
 	 */
 	private final boolean boundByAddress;
 
+	/**
+	 * Whether each IPv4 address needs its own socket, beside the wildcard listeners.
+	 */
+	private final boolean ipv4BoundByAddress;
+
 	private final DatagramChannel sender;
 
 	private int senderPort;
@@ -66,6 +71,7 @@ final class UnicastChannel implements Closeable {
 	private UnicastChannel(Group group, DatagramChannel sender) {
 		this.port = group.port();
 		this.boundByAddress = group.address() instanceof Inet6Address;
+		this.ipv4BoundByAddress = group.bindsIpv4Wildcard();
 		this.sender = sender;
 	}
 
@@ -115,7 +121,7 @@ final class UnicastChannel implements Closeable {
 	 * @return the sockets that were opened
 	 */
 	List<DatagramChannel> updateListeners(Collection<InetAddress> addresses) throws IOException {
-		if (!this.boundByAddress) {
+		if (!this.boundByAddress && !this.ipv4BoundByAddress) {
 			return List.of();
 		}
 		Set<String> localAddresses = addresses.stream().map(UnicastChannel::key).collect(Collectors.toSet());
@@ -127,7 +133,8 @@ final class UnicastChannel implements Closeable {
 		this.byAddress.keySet().retainAll(localAddresses);
 		List<DatagramChannel> opened = new ArrayList<>();
 		for (InetAddress address : addresses) {
-			if (address instanceof Inet6Address && !this.byAddress.containsKey(key(address))) {
+			boolean needed = (address instanceof Inet6Address) ? this.boundByAddress : this.ipv4BoundByAddress;
+			if (needed && !this.byAddress.containsKey(key(address))) {
 				try {
 					DatagramChannel listener = listen(address);
 					this.byAddress.put(key(address), listener);

@@ -44,7 +44,6 @@ class PeerClusterTests {
 	}
 
 	@Test
-	@Requires(GroupBinding.class)
 	void nodeShouldReplyToAUnicastAnnouncementEvenWhenNoPeersAreConfigured() {
 		GossipClusterService withPeers = nodeWithPeer("told@127.0.0.1", ConnectionMode.HEARTBEAT);
 		GossipClusterService other = this.cluster.node("other@127.0.0.1", (builder) -> builder.listener(this.recorder));
@@ -101,7 +100,6 @@ class PeerClusterTests {
 	 * This test is also an example of a custom {@link GossipPeerSource}.
 	 */
 	@Test
-	@Requires(GroupBinding.class)
 	void nodeShouldFindAPeerThatIsAddedToAPeerSourceAfterStartUp(@TempDir Path directory) throws Exception {
 		record HostsFile(Path file) implements GossipPeerSource {
 

@@ -9,9 +9,7 @@ import io.macula.gossip.GossipPeer;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.fixture.TestCluster;
 import io.macula.gossip.service.GossipClusterBuilder;
-import io.macula.gossip.testing.GroupBinding;
 import io.macula.gossip.testing.Loopback;
-import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +32,6 @@ class PeerExchangeTests {
 	}
 
 	@Test
-	@Requires(GroupBinding.class)
 	void authenticatedNodesShouldFindEachOtherThroughOneSharedPeer() {
 		List<GossipClusterService> nodes = startNodesWithOneSeed((builder) -> builder);
 		Awaitility.await().until(() -> TestCluster.isFullMesh(nodes, (name) -> false));

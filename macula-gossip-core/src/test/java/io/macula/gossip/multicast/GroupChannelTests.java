@@ -53,7 +53,6 @@ class GroupChannelTests {
 	}
 
 	@Test
-	@Requires(GroupBinding.class)
 	void shouldDistinguishUnicastFromMulticast() throws Exception {
 		try (GroupChannel first = open(); GroupChannel second = open("127.0.0.1", Loopback.freePort())) {
 			second.send(new InetSocketAddress("127.0.0.1", this.group.getPort()), bytes("hello"));

@@ -13,9 +13,7 @@ import java.util.stream.IntStream;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.multicast.GroupChannel.Arrival;
-import io.macula.gossip.testing.GroupBinding;
 import io.macula.gossip.testing.Loopback;
-import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,7 +41,6 @@ class PendingChallengesTests extends ChallengesFixture {
 	}
 
 	@Test
-	@Requires(GroupBinding.class)
 	void whenChallengeToTheSourceAddressIsUnansweredShouldRetryAtTheGossipPort() throws Exception {
 		this.respondingRoutes = Set.of(Arrival.UNICAST);
 		assertThat(challengeUntilResponse(unusedAddress())).isEqualTo(NODE + " at 127.0.0.1 port 4711");
@@ -62,7 +59,6 @@ class PendingChallengesTests extends ChallengesFixture {
 	}
 
 	@Test
-	@Requires(GroupBinding.class)
 	void whenNodeDoesNotRespondShouldSendOnlyOneMulticastChallengePerKey() throws Exception {
 		InetSocketAddress announcing = announce();
 		NodeName slow = NodeName.of("slow@127.0.0.1");
@@ -83,7 +79,6 @@ class PendingChallengesTests extends ChallengesFixture {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 7, 8, 9 })
-	@Requires(GroupBinding.class)
 	void unansweredChallengeShouldBeRetriedWithEveryKeyOnEveryRoute(int keys) throws Exception {
 		InetSocketAddress announcing = announce();
 		PendingChallenges challenges = challengesWithTestClock(KEYS.subList(0, keys), Duration.ofMillis(100));
@@ -102,7 +97,6 @@ class PendingChallengesTests extends ChallengesFixture {
 	}
 
 	@Test
-	@Requires(GroupBinding.class)
 	void unicastChallengesShouldNotCountTowardsTheMulticastRateLimit() throws Exception {
 		InetSocketAddress announcing = announce();
 		PendingChallenges challenges = challengesWithTestClock();

@@ -3,6 +3,7 @@ package io.macula.gossip.compatibility;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,19 +28,13 @@ class WindowsIntegrationTests {
 
 	private static final Path WINDOWS = Build.CACHE.resolve("windows");
 
+	private final String sample = Build.CURRENT.jar("sample-app").toString();
+
 	@Test
 	void windowsNodeShouldLinkWithALinuxNodeUntilTheLinuxNodeStops() throws Exception {
-		String sample = Build.CURRENT.jar("sample-app").toString();
-		// The JDK's default NIO selector does not work under Wine, so the command sets a
-		// different SelectorProvider
-		ProcessBuilder wine = new ProcessBuilder("wine", WINDOWS.resolve("jdk/Library/lib/jvm/bin/java.exe").toString(),
-				"-XX:TieredStopAtLevel=1",
-				"-Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.WindowsSelectorProvider", "-jar", "Z:" + sample,
-				"--management.endpoint.env.show-values=always");
-		wine.environment().putAll(Map.of("WINEPREFIX", WINDOWS.resolve("wine").toString(), "WINEDEBUG", "-all"));
 		Node.Cluster cluster = new Node.Cluster(true);
-		try (Node windows = new Node(wine, cluster)) {
-			try (Node linux = new Node(new ProcessBuilder(ChildProcess.java("-jar", sample)), cluster)) {
+		try (Node windows = new Node(underWine(), cluster)) {
+			try (Node linux = new Node(new ProcessBuilder(ChildProcess.java("-jar", this.sample)), cluster)) {
 				windows.awaitLinkWith(linux);
 				assertThat(windows.<String>read("/actuator/env/os.name", "$.property.value")).startsWith("Windows");
 				assertThat(windows.<String>read("/actuator/health", "$.components.gossip.status")).isEqualTo("UP");
@@ -49,6 +44,38 @@ class WindowsIntegrationTests {
 			}
 			Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> windows.connected().isEmpty());
 		}
+	}
+
+	/**
+	 * The nodes have different ports, so neither receives the other's multicast.
+	 */
+	@Test
+	void windowsSeedShouldRespondWithoutMulticast() throws Exception {
+		Node.Cluster ofSeed = new Node.Cluster(true);
+		try (Node seed = new Node(underWine(), ofSeed)) {
+			seed.awaitStart();
+			List<String> command = ChildProcess.java("-jar", this.sample,
+					"--macula.gossip.peers=127.0.0.1:" + ofSeed.port());
+			try (Node joiner = new Node(new ProcessBuilder(command), new Node.Cluster(true))) {
+				joiner.awaitLinkWith(seed);
+				// A silent peer is reported by the first poll of the network after 10 s
+				Awaitility.await()
+					.during(Duration.ofSeconds(25))
+					.untilAsserted(
+							() -> assertThat(joiner.log()).doesNotContain("none of its addresses has responded"));
+			}
+		}
+	}
+
+	private ProcessBuilder underWine() {
+		// The JDK's default NIO selector does not work under Wine, so the command sets a
+		// different SelectorProvider
+		ProcessBuilder wine = new ProcessBuilder("wine", WINDOWS.resolve("jdk/Library/lib/jvm/bin/java.exe").toString(),
+				"-XX:TieredStopAtLevel=1",
+				"-Djava.nio.channels.spi.SelectorProvider=sun.nio.ch.WindowsSelectorProvider", "-jar",
+				"Z:" + this.sample, "--management.endpoint.env.show-values=always");
+		wine.environment().putAll(Map.of("WINEPREFIX", WINDOWS.resolve("wine").toString(), "WINEDEBUG", "-all"));
+		return wine;
 	}
 
 	static final class WindowsJdk implements Need {
