@@ -202,6 +202,7 @@ class ClusterEventTests {
 				"macula.gossip.distribution.hidden=" + hidden);
 		Path script = Files.writeString(directory.resolve("events.exs"), example + """
 				{:ok, _} = ClusterEvents.start_link([])
+				send(:macula_gossip_events, :unexpected)
 				true = Node.connect(:"%s")
 				ClusterEvents.publish("price-changed", %%{symbol: "BEAM", cents: 7})
 				IO.gets("")
