@@ -98,7 +98,10 @@ final class LeadershipEvents implements Candidate.Listeners {
 	 */
 	@Nullable String awaitedListener() {
 		Delivery delivery = this.current;
-		return (delivery != null && hasListenersToAwait()) ? describe(delivery) : null;
+		if (delivery == null || !hasListenersToAwait()) {
+			return null;
+		}
+		return delivery.done().isDone() ? "the listeners of a leadership event" : describe(delivery);
 	}
 
 	private static String describe(Delivery delivery) {

@@ -71,10 +71,20 @@ final class CatchUpExecutor {
 	 */
 	void keepLostTasks() {
 		for (Accepted each : this.accepted) {
-			if (each.future().isDone() && this.accepted.remove(each)
+			if (isDone(each.future()) && this.accepted.remove(each)
 					&& failureOf(each.future()) instanceof OutOfMemoryError error) {
 				scheduler(each.qualifier()).keep(each.task(), error);
 			}
+		}
+	}
+
+	private static boolean isDone(Future<?> future) {
+		try {
+			return future.isDone();
+		}
+		catch (RuntimeException ex) {
+			// An application's own scheduler may implement only what Spring calls
+			return true;
 		}
 	}
 

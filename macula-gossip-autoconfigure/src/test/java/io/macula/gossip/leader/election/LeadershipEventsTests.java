@@ -2,15 +2,19 @@ package io.macula.gossip.leader.election;
 
 import java.util.concurrent.CompletableFuture;
 
+import io.macula.gossip.concurrent.IsolatedThreads;
 import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.testing.ThreadShortage;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.mockito.MockedStatic;
 
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.mockStatic;
 
 class LeadershipEventsTests {
 
@@ -26,6 +30,26 @@ class LeadershipEventsTests {
 			events.publish(false);
 			Awaitility.await().until(() -> this.released.getNumberOfDependents() > 0);
 			assertThat(events.leaveBehind()).contains("LeadershipRevokedEvent", "LeadershipEventsTests");
+		}
+		finally {
+			this.released.complete(null);
+			events.close();
+		}
+	}
+
+	@Test
+	void whenAnEventWaitsForAThreadShouldNotReportThePreviousListener() {
+		ThreadShortage shortage = new ThreadShortage();
+		LeadershipEvents events;
+		try (MockedStatic<IsolatedThreads> threads = mockStatic(IsolatedThreads.class)) {
+			threads.when(IsolatedThreads::platform).thenReturn(shortage);
+			// The thread stays busy after its listener has returned
+			events = new LeadershipEvents(mock(Leadership.class), (event) -> shortage.begin(), this.released::join);
+		}
+		try {
+			events.publish(true).join();
+			events.publish(false);
+			assertThat(events.awaitedListener()).isEqualTo("the listeners of a leadership event");
 		}
 		finally {
 			this.released.complete(null);

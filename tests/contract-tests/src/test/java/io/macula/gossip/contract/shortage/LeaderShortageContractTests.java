@@ -1,10 +1,12 @@
 package io.macula.gossip.contract.shortage;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +14,7 @@ import java.util.function.Consumer;
 
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.contract.Warnings;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
@@ -36,8 +39,11 @@ import org.springframework.core.annotation.Order;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests leadership events, jobs and stops during a shortage of threads.
@@ -112,6 +118,25 @@ class LeaderShortageContractTests extends AbstractShortageContract {
 		first.close();
 		endAfterFailureOf("application");
 		Awaitility.await().atMost(RECOVERY).until(() -> calls(second).size() > 1);
+	}
+
+	@Test
+	void schedulerWhoseFuturesSupportOnlyCancellingShouldCauseNoWarning(CapturedOutput output) {
+		ScheduledFuture<?> future = mock(ScheduledFuture.class);
+		given(future.isDone()).willThrow(UnsupportedOperationException.class);
+		ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler() {
+
+			@Override
+			public ScheduledFuture<?> schedule(Runnable task, Instant time) {
+				super.schedule(task, time);
+				return future;
+			}
+
+		};
+		ApplicationContext leader = this.cluster.startCandidate(OneTimeTask.class,
+				(beans) -> beans.registerBean("taskScheduler", ThreadPoolTaskScheduler.class, () -> scheduler));
+		assertCalls(calls(leader), "run");
+		assertThat(Warnings.in(output)).isEmpty();
 	}
 
 	@ParameterizedTest
