@@ -12,6 +12,7 @@ import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.Protocol;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.BeanUtils;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.DeprecatedConfigurationProperty;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
@@ -161,7 +162,7 @@ public class GossipProperties {
 	private final DistributionProperties distribution = new DistributionProperties();
 
 	@NestedConfigurationProperty
-	private FailureDetectionSettings failureDetection = new FailureDetectionSettings();
+	private final FailureDetectionSettings failureDetection = new FailureDetectionSettings();
 
 	@NestedConfigurationProperty
 	private final CacheEvictionProperties cache = new CacheEvictionProperties();
@@ -367,9 +368,14 @@ public class GossipProperties {
 		return this.failureDetection;
 	}
 
-	// The configprops endpoint omits a group from another package unless it has a setter
+	/**
+	 * Copy the timeouts for failure detection. The {@code configprops} endpoint omits a
+	 * group from another package unless it has a setter.
+	 * @param failureDetection the timeouts
+	 * @since 0.7.5
+	 */
 	public void setFailureDetection(FailureDetectionSettings failureDetection) {
-		this.failureDetection = failureDetection;
+		BeanUtils.copyProperties(failureDetection, this.failureDetection);
 	}
 
 	public CacheEvictionProperties getCache() {

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.macula.gossip.FailureDetectionSettings;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.BeanUtils;
@@ -54,7 +55,8 @@ final class UnknownProperties {
 		for (PropertyDescriptor property : BeanUtils.getPropertyDescriptors(type)) {
 			String name = group + DataObjectPropertyName.toDashedForm(property.getName());
 			Class<?> valueType = property.getPropertyType();
-			if (property.getWriteMethod() != null) {
+			// That group has a setter only for the configprops endpoint
+			if (property.getWriteMethod() != null && valueType != FailureDetectionSettings.class) {
 				this.known.put(name, valueType == List.class || valueType == Map.class);
 			}
 			else if (valueType.getName().startsWith("io.macula.")

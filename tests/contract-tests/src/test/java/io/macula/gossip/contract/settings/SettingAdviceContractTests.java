@@ -128,6 +128,13 @@ class SettingAdviceContractTests {
 	}
 
 	@Test
+	void groupWithASetterShouldStayAGroup() {
+		assertThat(warnings("--macula.gossip.failure-detection.probe-timeout=17s")).isEmpty();
+		assertThat(warning("failure-detection.probe-timout", "17s"))
+			.endsWith("Did you mean 'macula.gossip.failure-detection.probe-timeout'?");
+	}
+
+	@Test
 	void originalCallbackOptionShouldPointToListeners() {
 		assertThat(warning("callback", "hush")).contains("@EventListener");
 	}
