@@ -1,5 +1,9 @@
 package io.macula.gossip.broadcast;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +20,8 @@ class ChannelTimer {
 	private final OwnedThreads timerThread = new OwnedThreads();
 
 	private final ScheduledThreadPoolExecutor timer;
+
+	private final Set<Future<?>> retries = ConcurrentHashMap.newKeySet();
 
 	ChannelTimer(Channel channel) {
 		this.timer = this.timerThread.timer("gossip-broadcast-" + channel.label() + "-timer-");
@@ -40,8 +46,22 @@ class ChannelTimer {
 	 * timer is closed.
 	 */
 	void scheduleOrKeep(Runnable task, long nanos) {
+		keep(task, (kept) -> this.timer.schedule(kept, nanos, TimeUnit.NANOSECONDS));
+	}
+
+	/**
+	 * Like {@link #scheduleOrKeep}, for a task that {@link #close()} drops.
+	 */
+	void scheduleRetry(Runnable task, long nanos) {
+		keep(task, (kept) -> {
+			this.retries.removeIf(Future::isDone);
+			this.retries.add(this.timer.schedule(kept, nanos, TimeUnit.NANOSECONDS));
+		});
+	}
+
+	private static void keep(Runnable task, Executor scheduler) {
 		try {
-			new RetryingExecutor((kept) -> this.timer.schedule(kept, nanos, TimeUnit.NANOSECONDS)).execute(task);
+			new RetryingExecutor(scheduler).execute(task);
 		}
 		catch (RejectedExecutionException ex) {
 			// The channel has been destroyed
@@ -49,10 +69,12 @@ class ChannelTimer {
 	}
 
 	/**
-	 * Stop the thread. Scheduled tasks still run, so that every item gets an outcome.
+	 * Stop the thread. Scheduled tasks other than retries still run, so that every item
+	 * gets an outcome.
 	 */
 	void close() {
 		this.timer.shutdown();
+		this.retries.forEach((retry) -> retry.cancel(false));
 		this.timerThread.awaitEnd();
 	}
 

@@ -4,12 +4,15 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 import io.macula.gossip.CallException;
+import io.macula.gossip.CallException.Reason;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.BinaryTerm;
 import io.macula.gossip.etf.Term;
@@ -22,6 +25,21 @@ import org.jspecify.annotations.Nullable;
 final class Outbox {
 
 	static final int MAX_BYTES = 8 * 1024 * 1024;
+
+	/**
+	 * The first delay before a loss is reported again.
+	 */
+	static final long MIN_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+	/**
+	 * The delay doubles up to this, because each attempt can crash a BEAM receiver.
+	 */
+	static final long MAX_RETRY_NANOS = 16 * MIN_RETRY_NANOS;
+
+	/**
+	 * The failures that leave nobody to report to. The next item or link reports the gap.
+	 */
+	private static final Set<Reason> NO_RECEIVER = Set.of(Reason.NODE_DOWN, Reason.NOT_RUNNING, Reason.NO_PROCESS);
 
 	private final NodeName node;
 
@@ -66,6 +84,10 @@ final class Outbox {
 	 * When the timer next calls {@link #send()}, if it will.
 	 */
 	private @Nullable Long wakeUpAt;
+
+	private boolean retryScheduled;
+
+	private long retryDelay = MIN_RETRY_NANOS;
 
 	Outbox(NodeName node, BatchSender sender, ChannelTimer timer, LongSupplier clock) {
 		this.node = node;
@@ -234,6 +256,7 @@ final class Outbox {
 		List<Sent> ended = new ArrayList<>();
 		synchronized (this) {
 			this.window.confirmed();
+			this.retryDelay = MIN_RETRY_NANOS;
 			this.confirmed = upTo;
 			this.kind = confirmation.kind();
 			while (!this.unconfirmed.isEmpty() && this.unconfirmed.element().sequence() <= upTo) {
@@ -258,11 +281,34 @@ final class Outbox {
 			this.queuedBytes = 0;
 			notifyAll();
 		}
-		// Other failures would repeat at once; the next item or link reports their gap
-		if (failure instanceof CallException call && call.getReason() == CallException.Reason.TIMED_OUT) {
+		Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : failure;
+		Reason reason = (cause instanceof CallException call) ? call.getReason() : null;
+		if (reason == Reason.TIMED_OUT) {
 			send();
 		}
+		else if (reason == null || !NO_RECEIVER.contains(reason)) {
+			// The failure would repeat at once
+			retryLater();
+		}
 		ended.forEach((receipt) -> receipt.record(this.node, false));
+	}
+
+	/**
+	 * Report the gap without waiting for another item. The lost items are not sent again.
+	 */
+	private synchronized void retryLater() {
+		if (!this.retryScheduled) {
+			this.timer.scheduleRetry(this::retry, this.retryDelay);
+			this.retryScheduled = true;
+			this.retryDelay = Math.min(2 * this.retryDelay, MAX_RETRY_NANOS);
+		}
+	}
+
+	private void retry() {
+		synchronized (this) {
+			this.retryScheduled = false;
+		}
+		send();
 	}
 
 	NodeName node() {

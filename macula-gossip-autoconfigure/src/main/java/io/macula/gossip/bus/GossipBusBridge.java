@@ -114,7 +114,7 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 			.thenAccept((receipt) -> receipt.unreachable()
 				.forEach((node) -> this.broadcast.statistics()
 					.warn("unreachable", node.value(),
-							"The bus event %s did not reach %s: its link is lost, or it does not run the bus."
+							"The bus event %s did not reach %s: its link is lost or overloaded, or it does not run the bus."
 								.formatted(name, node))));
 	}
 

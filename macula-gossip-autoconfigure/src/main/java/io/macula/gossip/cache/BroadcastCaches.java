@@ -318,7 +318,7 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	private void warnOfUnreachable(NodeName node) {
 		this.broadcast.statistics()
 			.warn("unreachable", node.value(),
-					"A cache eviction did not reach %s. If its link was lost, it clears its caches. If it runs an older release or lacks macula.gossip.cache.names, its entries stay until they expire."
+					"A cache eviction did not reach %s. If its link was lost, or either node was overloaded, it clears its caches. If it runs an older release or lacks macula.gossip.cache.names, its entries stay until they expire."
 						.formatted(node));
 	}
 

@@ -1,6 +1,7 @@
 package io.macula.gossip.broadcast;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.concurrent.ThreadFaults;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,18 @@ class ChannelTimerTests {
 		this.timer.close();
 		await().until(() -> task.isDone() && !task.join().isAlive());
 		assertThat(this.timer.schedule(task::join, 0)).isFalse();
+	}
+
+	@Test
+	void closedTimerShouldDropItsRetries() {
+		CompletableFuture<Thread> thread = new CompletableFuture<>();
+		CompletableFuture<Void> retried = new CompletableFuture<>();
+		this.timer.schedule(() -> thread.complete(Thread.currentThread()), 0);
+		this.timer.scheduleRetry(() -> retried.complete(null), TimeUnit.HOURS.toNanos(1));
+		this.timer.close();
+		this.timer.scheduleRetry(() -> retried.complete(null), 0);
+		await().until(() -> thread.isDone() && !thread.join().isAlive());
+		assertThat(retried).isNotDone();
 	}
 
 	@Test

@@ -14,6 +14,9 @@ import io.macula.gossip.etf.Term;
 import io.macula.gossip.testing.Seed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.EnumSource.Mode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
@@ -102,6 +105,67 @@ class OutboxTests {
 		this.channel.loseOne(CallException.Reason.NO_PROCESS);
 		this.channel.outbox.confirmSoon();
 		assertThat(isDelivered(receipt)).isFalse();
+		assertThat(this.channel.network).isEmpty();
+	}
+
+	@ParameterizedTest
+	@EnumSource(mode = Mode.EXCLUDE, names = { "NODE_DOWN", "NOT_RUNNING", "NO_PROCESS" })
+	void lossShouldBeReportedWithoutAnotherItem(CallException.Reason reason) throws Exception {
+		this.channel.publish(1);
+		this.channel.loseOne(reason);
+		this.channel.pass(Outbox.MIN_RETRY_NANOS);
+		this.channel.deliverAll();
+		assertThat(this.channel.missed).isOne();
+		assertThat(this.channel.received).isEmpty();
+		assertThat(this.channel.timerEntries()).isZero();
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "NODE_DOWN", "NOT_RUNNING", "NO_PROCESS" })
+	void whenThereIsNoReceiverShouldSendNothingMore(CallException.Reason reason) {
+		this.channel.publish(1);
+		this.channel.loseOne(reason);
+		this.channel.pass(Outbox.MAX_RETRY_NANOS);
+		assertThat(this.channel.network).isEmpty();
+	}
+
+	@Test
+	void reportThatKeepsFailingShouldBackOffUntilOneSucceeds() throws Exception {
+		this.channel.publish(1);
+		for (int factor : new int[] { 1, 2, 4, 8, 16, 16 }) {
+			assertRetriedAfter(factor * Outbox.MIN_RETRY_NANOS);
+		}
+		this.channel.deliverAll();
+		this.channel.pass(SendWindow.CALL_INTERVAL_NANOS);
+		this.channel.publish(1);
+		assertRetriedAfter(Outbox.MIN_RETRY_NANOS);
+	}
+
+	private void assertRetriedAfter(long nanos) {
+		this.channel.loseOne(CallException.Reason.PROCESS_ENDED);
+		this.channel.pass(nanos - 1);
+		assertThat(this.channel.network).isEmpty();
+		this.channel.pass(1);
+		assertThat(this.channel.network).hasSize(1);
+	}
+
+	@Test
+	void manyFailedItemsShouldShareOneTimerEntry() throws Exception {
+		for (int i = 0; i < 100; i++) {
+			this.channel.publish(1);
+			this.channel.loseOne(CallException.Reason.QUEUE_FULL);
+		}
+		assertThat(this.channel.timerEntries()).isOne();
+		assertThat(this.channel.outbox.awaitEmpty(System.nanoTime())).as("a stop need not wait").isTrue();
+		this.channel.settle();
+		assertThat(this.channel.missed).isEqualTo(100);
+	}
+
+	@Test
+	void whenTheTimerHasStoppedShouldNotRepeatAFailedCall() {
+		this.channel.shutDownTimer();
+		this.channel.publish(1);
+		this.channel.loseOne(CallException.Reason.QUEUE_FULL);
 		assertThat(this.channel.network).isEmpty();
 	}
 

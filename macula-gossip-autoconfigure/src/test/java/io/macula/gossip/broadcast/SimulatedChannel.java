@@ -134,6 +134,10 @@ final class SimulatedChannel implements Receiver {
 		}
 	}
 
+	int timerEntries() {
+		return this.timeouts.size();
+	}
+
 	void shutDownTimer() {
 		this.timer.closed = true;
 	}
@@ -171,6 +175,11 @@ final class SimulatedChannel implements Receiver {
 		boolean schedule(Runnable task, long nanos) {
 			return !this.closed
 					&& SimulatedChannel.this.timeouts.add(new Timeout(SimulatedChannel.this.now + nanos, task));
+		}
+
+		@Override
+		void scheduleRetry(Runnable task, long nanos) {
+			schedule(task, nanos);
 		}
 
 	}
