@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.Term;
+import io.macula.gossip.support.OwnCalls;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -59,9 +60,8 @@ final class BatchSender {
 	@SuppressWarnings("NullAway") // JDK 17 does not read the core's type annotations
 	CompletableFuture<@Nullable Term> call(NodeName node, ReceiverKind kind, PackedBatch batch, int unconfirmed) {
 		try {
-			return this.cluster.getMessenger()
-				.call(node, this.process, this.format.write(batch, kind), Term.class,
-						RESPONSE_TIMEOUT.plus(Inbox.ROOM_TIMEOUT.multipliedBy(unconfirmed)));
+			return OwnCalls.call(this.cluster, node, this.process, this.format.write(batch, kind), Term.class,
+					RESPONSE_TIMEOUT.plus(Inbox.ROOM_TIMEOUT.multipliedBy(unconfirmed)));
 		}
 		catch (Throwable ex) {
 			report(ex);

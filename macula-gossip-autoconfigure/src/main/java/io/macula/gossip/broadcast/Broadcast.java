@@ -18,6 +18,7 @@ import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.support.LogText;
 import io.macula.gossip.support.Mocks;
+import io.macula.gossip.support.OwnCalls;
 import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.support.Standalone;
 import io.macula.gossip.support.WarningSource;
@@ -99,7 +100,8 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 		this.joining = new Joining(cluster, this.destinations, this.timer, () -> this.statistics.warn("unjoined", "",
 				"This node's %s reached no other node, because none of its peers has responded. Check macula.gossip.peers. If this node may run alone, list it there too."
 					.formatted(policy.items())));
-		this.callbacks = new CallbackQueue(channel, this.timer, this.statistics);
+		this.callbacks = new CallbackQueue(channel, this.timer, (callback) -> OwnCalls.runInReserve(cluster, callback),
+				this.statistics);
 		this.trust = new SenderTrust(cluster);
 		this.thread = this.threads.pool("gossip-broadcast-" + channel.label() + "-", 1, Integer.MAX_VALUE);
 		this.thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());

@@ -27,6 +27,12 @@ final class CallbackQueue implements Executor {
 
 	private final ChannelTimer timer;
 
+	/**
+	 * Takes the work if no thread can start. The calling thread must not, because it may
+	 * be the one that delivers all of the starter's responses.
+	 */
+	private final Executor reserve;
+
 	private final Statistics statistics;
 
 	private final Deque<Task> queue = new ArrayDeque<>();
@@ -35,9 +41,10 @@ final class CallbackQueue implements Executor {
 
 	private boolean watched;
 
-	CallbackQueue(Channel channel, ChannelTimer timer, Statistics statistics) {
+	CallbackQueue(Channel channel, ChannelTimer timer, Executor reserve, Statistics statistics) {
 		this.pool = this.threads.elastic("gossip-broadcast-" + channel.label() + "-callback-");
 		this.timer = timer;
+		this.reserve = reserve;
 		this.statistics = statistics;
 	}
 
@@ -58,7 +65,10 @@ final class CallbackQueue implements Executor {
 	}
 
 	private void watch() {
-		this.watched = this.watched || this.timer.schedule(this::addWorkers, MAX_WAIT_NANOS);
+		if (!this.watched) {
+			this.timer.scheduleOrKeep(this::addWorkers, MAX_WAIT_NANOS);
+			this.watched = true;
+		}
 	}
 
 	/**
@@ -92,10 +102,26 @@ final class CallbackQueue implements Executor {
 		try {
 			this.pool.execute(this::work);
 		}
-		catch (RejectedExecutionException | Error ex) {
-			// After shutdown or without a thread, every future still completes
+		catch (RejectedExecutionException ex) {
+			// After shutdown, every future still completes
 			work();
 		}
+		catch (Error ex) {
+			if (!giveUpWorker()) {
+				this.reserve.execute(this::work);
+			}
+		}
+	}
+
+	/**
+	 * Give up a worker that has no thread, unless it is the only one. The watch adds
+	 * workers again while tasks wait.
+	 */
+	private synchronized boolean giveUpWorker() {
+		watch();
+		boolean spare = this.workers > 1;
+		this.workers -= spare ? 1 : 0;
+		return spare;
 	}
 
 	private void work() {

@@ -20,6 +20,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.OwnCalls;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -102,13 +103,14 @@ final class GossipDiscoveryStrategy implements DiscoveryStrategy {
 		return List.of();
 	}
 
+	@SuppressWarnings("NullAway") // JDK 17 does not read the core's type annotations
 	private Survey survey() {
 		NodeName own = this.cluster.getNodeName();
 		Map<NodeName, CompletableFuture<@Nullable Object>> calls = new HashMap<>();
 		for (GossipNode node : this.cluster.getTrustedNodes()) {
 			if (!node.name().equals(own)) {
-				calls.put(node.name(), this.cluster.getMessenger()
-					.call(node.name(), LocalMembers.PROCESS, this.self.cluster(), CALL_TIMEOUT));
+				calls.put(node.name(), OwnCalls.call(this.cluster, node.name(), LocalMembers.PROCESS,
+						this.self.cluster(), Object.class, CALL_TIMEOUT));
 			}
 		}
 		List<MemberState> joinable = new ArrayList<>(this.local.joinableBy(this.self));

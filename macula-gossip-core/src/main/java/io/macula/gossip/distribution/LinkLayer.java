@@ -160,6 +160,24 @@ public interface LinkLayer extends AutoCloseable {
 	}
 
 	/**
+	 * Call a process for one of the starter's features. Unlike the application's calls,
+	 * this one does not fail because of the limits on calls and threads.
+	 * @see #call(NodeName, String, Payload, Duration, ResponseReader)
+	 */
+	default <T extends @Nullable Object> CompletableFuture<T> callOwn(NodeName node, String name, Payload request,
+			Duration timeout, ResponseReader<T> reader) {
+		return call(node, name, request, timeout, reader);
+	}
+
+	/**
+	 * Run a callback of the application for which no thread can start.
+	 * @param callback the callback, which may block
+	 */
+	default void runInReserve(Runnable callback) {
+		callback.run();
+	}
+
+	/**
 	 * Register a local process under a name.
 	 * @param name the name
 	 * @param handler handles its messages

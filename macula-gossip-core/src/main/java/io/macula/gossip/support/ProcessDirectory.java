@@ -1,14 +1,15 @@
 package io.macula.gossip.support;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What protocols of OTP need to know beyond a {@link GossipMessenger}. The library's
- * messenger implements it.
+ * What protocols of OTP and the starter's features need beyond a {@link GossipMessenger}.
+ * The library's messenger implements it.
  */
 public interface ProcessDirectory {
 
@@ -31,6 +32,17 @@ public interface ProcessDirectory {
 	 * @return the time
 	 */
 	Duration failureDetectionTime();
+
+	/**
+	 * Make a call for {@link OwnCalls#call}.
+	 */
+	<T> CompletableFuture<@Nullable T> callOwn(NodeName node, String process, @Nullable Object request, Class<T> type,
+			Duration timeout);
+
+	/**
+	 * Run a callback for {@link OwnCalls#runInReserve}.
+	 */
+	void runInReserve(Runnable callback);
 
 	/**
 	 * Return the internals of the service that this messenger belongs to.

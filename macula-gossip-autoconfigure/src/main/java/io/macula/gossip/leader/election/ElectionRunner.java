@@ -32,6 +32,7 @@ import io.macula.gossip.leader.job.JobGate;
 import io.macula.gossip.leader.job.StopLog;
 import io.macula.gossip.support.ListenerWatch;
 import io.macula.gossip.support.Mocks;
+import io.macula.gossip.support.OwnCalls;
 import io.macula.gossip.support.ServiceInternals;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -381,7 +382,7 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 
 	@SuppressWarnings("NullAway") // JDK 17 does not read the core's type annotations
 	private CompletableFuture<@Nullable Term> call(NodeName node, Term request) {
-		return this.cluster.getMessenger().call(node, PROCESS, request, Term.class, CALL_TIMEOUT);
+		return OwnCalls.call(this.cluster, node, PROCESS, request, Term.class, CALL_TIMEOUT);
 	}
 
 	private void call(ElectionLoop.Call call) {

@@ -325,7 +325,25 @@ public final class DistributionNode implements LinkLayer {
 		Link link = route(node);
 		return (link != null)
 				? this.calls.call(link, name, request.encode(link.peer().supportsTypedMessages()), timeout, reader)
-				: Calls.failed(CallException.Reason.NODE_DOWN, name, node, "there is no link to the node");
+				: noLink(node, name);
+	}
+
+	@Override
+	public <T extends @Nullable Object> CompletableFuture<T> callOwn(NodeName node, String name, Payload request,
+			Duration timeout, ResponseReader<T> reader) {
+		Link link = route(node);
+		return (link != null)
+				? this.calls.callOwn(link, name, request.encode(link.peer().supportsTypedMessages()), timeout, reader)
+				: noLink(node, name);
+	}
+
+	private static <T extends @Nullable Object> CompletableFuture<T> noLink(NodeName node, String name) {
+		return Calls.failed(CallException.Reason.NODE_DOWN, name, node, "there is no link to the node");
+	}
+
+	@Override
+	public void runInReserve(Runnable callback) {
+		this.callbacks.runInReserve(callback);
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.macula.gossip.distribution.process;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 
@@ -9,7 +10,7 @@ import io.macula.gossip.concurrent.ThreadFaults;
 /**
  * Runs the application's callbacks on call responses. A callback may block, even on the
  * response to another call, so callbacks are never queued: each gets its own thread, up
- * to a limit. Thread-safe.
+ * to a limit. Two reserve threads take over when none can start. Thread-safe.
  */
 public final class CallbackExecutor {
 
@@ -21,22 +22,31 @@ public final class CallbackExecutor {
 	private final ThreadPoolExecutor reserve;
 
 	/**
+	 * The same for the starter's own responses, which must not wait behind a callback of
+	 * the application.
+	 */
+	private final ThreadPoolExecutor ownReserve;
+
+	/**
 	 * Create an executor without starting any thread.
 	 * @param threads creates the threads
 	 * @param name the thread name
-	 * @param maxThreads the maximum number of threads, excluding the reserve thread
+	 * @param maxThreads the maximum number of threads, excluding the reserve threads
 	 */
 	public CallbackExecutor(OwnedThreads threads, String name, int maxThreads) {
 		this.pool = threads.elastic(name, maxThreads);
 		this.reserve = threads.pool(name, 1, Integer.MAX_VALUE);
 		this.reserve.allowCoreThreadTimeOut(false);
+		this.ownReserve = threads.pool(name, 1, Integer.MAX_VALUE);
+		this.ownReserve.allowCoreThreadTimeOut(false);
 	}
 
 	/**
-	 * Start the reserve thread.
+	 * Start the reserve threads.
 	 */
 	public void start() {
 		this.reserve.prestartCoreThread();
+		this.ownReserve.prestartCoreThread();
 	}
 
 	/**
@@ -47,18 +57,39 @@ public final class CallbackExecutor {
 	 * @param fallback runs if the task is rejected
 	 */
 	void run(Runnable task, Runnable fallback) {
+		run(task, fallback, this.reserve);
+	}
+
+	/**
+	 * Run a task that calls none of the application's callbacks, on a reserve thread if
+	 * no other is available.
+	 * @param task the task
+	 */
+	void runOwn(Runnable task) {
+		run(task, task, this.ownReserve);
+	}
+
+	/**
+	 * Run a callback of the application on the reserve thread.
+	 * @param task the callback
+	 */
+	public void runInReserve(Runnable task) {
+		runIn(this.reserve, task);
+	}
+
+	private void run(Runnable task, Runnable fallback, Executor reserve) {
 		try {
 			this.pool.execute(task);
 		}
 		catch (RejectedExecutionException | Error ex) {
 			ThreadFaults.recordIfError(ex);
-			runInReserve(fallback);
+			runIn(reserve, fallback);
 		}
 	}
 
-	private void runInReserve(Runnable task) {
+	private static void runIn(Executor reserve, Runnable task) {
 		try {
-			this.reserve.execute(task);
+			reserve.execute(task);
 		}
 		catch (RejectedExecutionException ex) {
 			task.run();
@@ -71,6 +102,7 @@ public final class CallbackExecutor {
 	public void close() {
 		this.pool.shutdown();
 		this.reserve.shutdown();
+		this.ownReserve.shutdown();
 	}
 
 }

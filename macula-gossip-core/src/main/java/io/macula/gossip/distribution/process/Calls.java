@@ -111,28 +111,74 @@ public final class Calls {
 	 */
 	public <T extends @Nullable Object> CompletableFuture<T> call(Link link, String name, Term request,
 			Duration timeout, ResponseReader<T> reader) {
+		String refusal = acquirePermits();
+		if (refusal != null) {
+			return failed(Reason.TOO_MANY, name, link.name(), refusal);
+		}
+		return callWithPermits(link, name, request, timeout, reader, false);
+	}
+
+	/**
+	 * Call a process for one of the starter's features, which limits its own calls and
+	 * runs no callback of the application on the response. The call does not fail for
+	 * lack of a permit or a thread.
+	 * <p>
+	 * Without a permit it has no monitor, so it times out if the process does not exist.
+	 * A node refuses a monitor beyond its limit with {@code noproc}, and the caller would
+	 * take a live process for a missing one.
+	 * @see #call(Link, String, Term, Duration, ResponseReader)
+	 */
+	public <T extends @Nullable Object> CompletableFuture<T> callOwn(Link link, String name, Term request,
+			Duration timeout, ResponseReader<T> reader) {
+		if (acquirePermits() == null) {
+			return callWithPermits(link, name, request, timeout, reader, true);
+		}
+		CompletableFuture<Term> arrived = send(link, name, this.identifiers.reference(), request, timeout, false);
+		CompletableFuture<T> result = resultOf(arrived);
+		arrived.whenComplete(
+				(response, failure) -> this.callbacks.runOwn(() -> reader.complete(result, response, failure)));
+		return result;
+	}
+
+	/**
+	 * Take both permits for a call.
+	 * @return why that is not possible, or {@code null} if they are taken
+	 */
+	private @Nullable String acquirePermits() {
 		if (!this.callPermits.tryAcquire()) {
-			return failed(Reason.TOO_MANY, name, link.name(),
-					"too many pending calls (limit %d)".formatted(this.limit));
+			return "too many pending calls (limit %d)".formatted(this.limit);
 		}
 		if (!this.threads.tryAcquire()) {
 			this.callPermits.release();
-			return failed(Reason.TOO_MANY, name, link.name(), CALLBACKS_BLOCKED);
+			return CALLBACKS_BLOCKED;
 		}
+		return null;
+	}
+
+	private <T extends @Nullable Object> CompletableFuture<T> callWithPermits(Link link, String name, Term request,
+			Duration timeout, ResponseReader<T> reader, boolean own) {
 		boolean begun = false;
 		try {
-			CompletableFuture<Term> arrived = call(link, name, request, timeout);
+			ReferenceTerm reference = this.identifiers.reference();
+			CompletableFuture<Term> arrived = send(link, name, reference, request, timeout,
+					link.peer().supportsNamedMonitors());
 			begun = true;
-			CompletableFuture<T> result = new CompletableFuture<>();
-			result.whenComplete((value, failure) -> arrived.cancel(false));
+			CompletableFuture<T> result = resultOf(arrived);
 			arrived.whenComplete((response, failure) -> {
+				// The monitor of a cancelled call must be gone before its permit is free
+				abandon(reference);
 				this.callPermits.release();
 				if (result.isDone()) {
 					this.threads.release();
-					return;
 				}
-				this.callbacks.run(() -> complete(result, reader, response, failure), () -> complete(result, reader,
-						response, (failure != null) ? failure : exception(Reason.TOO_MANY, name, link.name(), BUSY)));
+				else if (own) {
+					this.callbacks.runOwn(() -> complete(result, reader, response, failure));
+				}
+				else {
+					this.callbacks.run(() -> complete(result, reader, response, failure),
+							() -> complete(result, reader, response,
+									(failure != null) ? failure : exception(Reason.TOO_MANY, name, link.name(), BUSY)));
+				}
 			});
 			return result;
 		}
@@ -142,6 +188,15 @@ public final class Calls {
 				this.threads.release();
 			}
 		}
+	}
+
+	/**
+	 * Create the caller's future, whose completion ends the call.
+	 */
+	private static <T extends @Nullable Object> CompletableFuture<T> resultOf(CompletableFuture<Term> arrived) {
+		CompletableFuture<T> result = new CompletableFuture<>();
+		result.whenComplete((value, failure) -> arrived.cancel(false));
+		return result;
 	}
 
 	private <T extends @Nullable Object> void complete(CompletableFuture<T> result, ResponseReader<T> reader,
@@ -165,29 +220,27 @@ public final class Calls {
 	 */
 	CompletableFuture<Term> monitor(Link link, String name, Duration timeout) {
 		ReferenceTerm reference = this.identifiers.reference();
-		return open(link, name, reference, timeout, () -> sendMonitor(link, name, reference));
+		return open(new Call(link, name, true), reference, timeout, () -> sendMonitor(link, name, reference));
 	}
 
-	private CompletableFuture<Term> call(Link link, String name, Term request, Duration timeout) {
-		ReferenceTerm reference = this.identifiers.reference();
+	private CompletableFuture<Term> send(Link link, String name, ReferenceTerm reference, Term request,
+			Duration timeout, boolean monitored) {
 		byte[] frame = Frames.sendToName(self(), name, GenCall.message(self(), reference, request));
 		link.requireFits(frame);
 		if (link.isFullFor(frame)) {
 			// Skip the monitor too, because it would only add to the backlog
 			return failed(Reason.QUEUE_FULL, name, link.name(), FULL);
 		}
-		return open(link, name, reference, timeout,
-				() -> (!link.peer().supportsNamedMonitors() || sendMonitor(link, name, reference)) && link.send(frame));
+		return open(new Call(link, name, monitored), reference, timeout,
+				() -> (!monitored || sendMonitor(link, name, reference)) && link.send(frame));
 	}
 
 	private boolean sendMonitor(Link link, String name, ReferenceTerm reference) {
 		return link.sendControl(Frames.monitor(self(), AtomTerm.of(name), reference));
 	}
 
-	private CompletableFuture<Term> open(Link link, String name, ReferenceTerm reference, Duration timeout,
-			BooleanSupplier send) {
+	private CompletableFuture<Term> open(Call call, ReferenceTerm reference, Duration timeout, BooleanSupplier send) {
 		long nanos = nanos(timeout);
-		Call call = new Call(link, name, new CompletableFuture<>());
 		this.open.put(reference, call);
 		boolean sent = false;
 		try {
@@ -206,7 +259,7 @@ public final class Calls {
 		}
 		finally {
 			if (!sent) {
-				failUnsent(link, reference);
+				failUnsent(call.link(), reference);
 			}
 		}
 		return call.reply();
@@ -246,10 +299,21 @@ public final class Calls {
 				&& tuple.get(0) instanceof ReferenceTerm reference) {
 			Call call = this.open.remove(reference);
 			if (call != null) {
-				// Complete first, because the caller is waiting
-				call.reply().complete(tuple.get(1));
-				demonitor(call, reference);
+				respond(call, reference, tuple.get(1));
 			}
+		}
+	}
+
+	private void respond(Call call, ReferenceTerm reference, Term response) {
+		if (this.callPermits.availablePermits() < this.limit / 2) {
+			// Otherwise the next call's monitor could exceed the other node's limit
+			demonitor(call, reference);
+			call.reply().complete(response);
+		}
+		else {
+			// Complete first, because the caller is waiting
+			call.reply().complete(response);
+			demonitor(call, reference);
 		}
 	}
 
@@ -315,7 +379,7 @@ public final class Calls {
 	}
 
 	private void demonitor(Call call, ReferenceTerm reference) {
-		if (call.link().peer().supportsNamedMonitors()) {
+		if (call.monitored()) {
 			call.link().sendControl(Frames.demonitor(self(), AtomTerm.of(call.name()), reference));
 		}
 	}
@@ -337,9 +401,14 @@ public final class Calls {
 	 *
 	 * @param link the link that it was sent on
 	 * @param name the name of the called process
+	 * @param monitored whether it monitors that process
 	 * @param reply the future response
 	 */
-	private record Call(Link link, String name, CompletableFuture<Term> reply) {
+	private record Call(Link link, String name, boolean monitored, CompletableFuture<Term> reply) {
+
+		Call(Link link, String name, boolean monitored) {
+			this(link, name, monitored, new CompletableFuture<>());
+		}
 
 		void fail(Reason reason, String why) {
 			this.reply.completeExceptionally(exception(reason, this.name, this.link.name(), why));

@@ -16,6 +16,7 @@ import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.Message;
 import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.Payload;
+import io.macula.gossip.distribution.ResponseReader;
 import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.message.MessageCodec;
@@ -124,17 +125,37 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 	public <T> CompletableFuture<@Nullable T> call(NodeName node, String process, @Nullable Object request,
 			ParameterizedTypeReference<T> type, Duration timeout) {
 		return this.observer.call(this.cluster, node, process,
-				() -> (CompletableFuture<@Nullable T>) callUnobserved(node, process, request, type.getType(), timeout));
+				() -> (CompletableFuture<@Nullable T>) callUnobserved(node, process, request, type.getType(), timeout,
+						false));
+	}
+
+	@Override
+	@SuppressWarnings("unchecked")
+	public <T> CompletableFuture<@Nullable T> callOwn(NodeName node, String process, @Nullable Object request,
+			Class<T> type, Duration timeout) {
+		return this.observer.call(this.cluster, node, process,
+				() -> (CompletableFuture<@Nullable T>) callUnobserved(node, process, request, type, timeout, true));
+	}
+
+	@Override
+	public void runInReserve(Runnable callback) {
+		LinkLayer links = this.links;
+		if (links != null) {
+			links.runInReserve(callback);
+		}
+		else {
+			callback.run();
+		}
 	}
 
 	private CompletableFuture<@Nullable Object> callUnobserved(NodeName node, String process, @Nullable Object request,
-			Type type, Duration timeout) {
+			Type type, Duration timeout, boolean own) {
 		LinkLayer links = this.links;
 		if (links == null) {
 			return CompletableFuture.failedFuture(failure(CallException.Reason.NOT_RUNNING, node, process,
 					"the service is not running, or its connection mode is not distribution", null));
 		}
-		return links.call(node, process, payload(process, request), timeout, (response) -> {
+		ResponseReader<@Nullable Object> reader = (response) -> {
 			try {
 				return this.codec.read(response, type);
 			}
@@ -142,7 +163,9 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 				throw failure(CallException.Reason.ANSWER_UNREADABLE, node, process,
 						"the response cannot be read: " + LogText.messageOf(ex), ex);
 			}
-		});
+		};
+		return own ? links.callOwn(node, process, payload(process, request), timeout, reader)
+				: links.call(node, process, payload(process, request), timeout, reader);
 	}
 
 	private static CallException failure(CallException.Reason reason, NodeName node, String process, String detail,

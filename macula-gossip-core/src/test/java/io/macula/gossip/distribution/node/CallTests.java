@@ -166,6 +166,19 @@ class CallTests {
 	}
 
 	@Test
+	void ownCallAboveTheLimitShouldGoOutWithoutAMonitor() throws Exception {
+		assertThatFails(callOwn("nobody", LONG), CallException.Reason.NO_PROCESS);
+		openAllCalls();
+		assertThat(callOwn("echo", LONG).get(10, TimeUnit.SECONDS)).isEqualTo(Term.of(7));
+		assertThatFails(callOwn("nobody", Duration.ofMillis(200)), CallException.Reason.TIMED_OUT);
+		assertThatFails(call("echo", LONG), CallException.Reason.TOO_MANY);
+	}
+
+	private CompletableFuture<Term> callOwn(String name, Duration timeout) {
+		return this.a.node().callOwn(B, name, (typed) -> Term.of(7), timeout, (response) -> response);
+	}
+
+	@Test
 	void finishedCallsShouldNotCountAsPending() throws Exception {
 		for (int i = 0; i <= OPEN_CALLS; i++) {
 			assertThatIllegalArgumentException()

@@ -55,6 +55,19 @@ class CallbackExecutorTests {
 	}
 
 	@Test
+	void whenThreadCreationFailsShouldRunOwnTaskBesideABlockedCallback() throws Exception {
+		this.threads.start();
+		this.exhausted.set(true);
+		CountDownLatch release = new CountDownLatch(1);
+		this.threads.runInReserve(() -> await(release));
+		CompletableFuture<Thread> ran = new CompletableFuture<>();
+		this.threads.runOwn(() -> ran.complete(Thread.currentThread()));
+		assertThat(ran.get(10, TimeUnit.SECONDS)).isNotSameAs(Thread.currentThread());
+		release.countDown();
+		this.threads.close();
+	}
+
+	@Test
 	void closedExecutorShouldRunRejectionHandlerOnCallingThread() throws Exception {
 		this.threads.close();
 		assertThat(fallbackThread()).isSameAs(Thread.currentThread());

@@ -1,0 +1,48 @@
+package io.macula.gossip.support;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.NodeName;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the calls of the starter's features, which must not fail because the application
+ * has used up the calls or the threads. An application's own messenger gets ordinary
+ * calls.
+ */
+public final class OwnCalls {
+
+	private OwnCalls() {
+	}
+
+	/**
+	 * Call a process. The caller must keep only a few calls pending for each node. Above
+	 * the limit on calls, a call to a missing or failing process times out instead of
+	 * failing at once.
+	 * @return the response; its stages must not run the application's callbacks, because
+	 * all such calls may share one thread
+	 */
+	public static <T> CompletableFuture<@Nullable T> call(GossipClusterService cluster, NodeName node, String process,
+			@Nullable Object request, Class<T> type, Duration timeout) {
+		GossipMessenger messenger = cluster.getMessenger();
+		return (messenger instanceof ProcessDirectory built) ? built.callOwn(node, process, request, type, timeout)
+				: messenger.call(node, process, request, type, timeout);
+	}
+
+	/**
+	 * Run a callback of the application for which no thread can start, without holding up
+	 * the responses to these calls.
+	 */
+	public static void runInReserve(GossipClusterService cluster, Runnable callback) {
+		if (cluster.getMessenger() instanceof ProcessDirectory built) {
+			built.runInReserve(callback);
+		}
+		else {
+			callback.run();
+		}
+	}
+
+}
