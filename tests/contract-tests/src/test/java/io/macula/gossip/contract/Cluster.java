@@ -4,15 +4,20 @@ import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.concurrent.IsolatedThreads;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import io.macula.gossip.test.GossipTestNetwork;
 import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
+import org.mockito.Answers;
+import org.mockito.MockedStatic;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
@@ -21,6 +26,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.StringUtils;
+
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mockStatic;
 
 /**
  * Starts several applications in this JVM and connects them in an isolated cluster.
@@ -136,6 +144,16 @@ public final class Cluster implements AutoCloseable {
 			}
 			return services.stream().allMatch((service) -> service.getTrustedNodes().size() == services.size());
 		});
+	}
+
+	/**
+	 * Start an application whose pools get their threads from a factory.
+	 */
+	public static <T> T withThreads(ThreadFactory factory, Supplier<T> start) {
+		try (MockedStatic<IsolatedThreads> threads = mockStatic(IsolatedThreads.class, Answers.CALLS_REAL_METHODS)) {
+			threads.when(() -> IsolatedThreads.platform(any())).thenReturn(factory);
+			return start.get();
+		}
 	}
 
 	public static GossipClusterService service(ApplicationContext context) {

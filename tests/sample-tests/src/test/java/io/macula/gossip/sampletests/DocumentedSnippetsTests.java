@@ -54,6 +54,7 @@ class DocumentedSnippetsTests {
 			import io.micrometer.core.instrument.config.MeterFilter;
 			import java.net.URI;
 			import java.io.IOException;
+			import java.io.InputStream;
 			import java.net.Socket;
 			import org.springframework.boot.health.contributor.*;
 			import java.nio.file.*;

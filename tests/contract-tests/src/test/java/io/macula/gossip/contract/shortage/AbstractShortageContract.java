@@ -4,23 +4,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
-import io.macula.gossip.concurrent.IsolatedThreads;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.Warnings;
 import io.macula.gossip.testing.ThreadShortage;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.mockito.Answers;
-import org.mockito.MockedStatic;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.Mockito.mockStatic;
 
 /**
  * Starts instances that can run out of threads. Work for which no thread can start is
@@ -46,10 +41,7 @@ abstract class AbstractShortageContract {
 	 * Start an instance whose pools are subject to the shortage.
 	 */
 	ConfigurableApplicationContext limited(Supplier<ConfigurableApplicationContext> start) {
-		try (MockedStatic<IsolatedThreads> threads = mockStatic(IsolatedThreads.class, Answers.CALLS_REAL_METHODS)) {
-			threads.when(() -> IsolatedThreads.platform(any())).thenReturn(this.shortage);
-			return start.get();
-		}
+		return Cluster.withThreads(this.shortage, start);
 	}
 
 	void endAfterFailureOf(String thread) {
