@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.macula.gossip.GossipClusterService;
@@ -80,6 +81,9 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	private final Queue<DeclaredJob> found = new ConcurrentLinkedQueue<>();
 
 	private final Set<String> warnings = new ConcurrentSkipListSet<>();
+
+	/** Whether Spring has passed a bean to this post-processor. */
+	private final AtomicBoolean registered = new AtomicBoolean();
 
 	private volatile boolean instantiated;
 
@@ -195,6 +199,23 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 		return !type.getName().startsWith("org.springframework.boot.")
 				&& !type.getName().startsWith("org.springframework.web.")
 				&& MethodAnnotations.isPresent(type, LeaderOnly.class) && super.isEligible(type);
+	}
+
+	@Override
+	public Object postProcessBeforeInitialization(Object bean, String name) {
+		if (this.registered.compareAndSet(false, true)) {
+			Advisory.check("the beans that were created early", this::warnAboutEarlyBeans);
+		}
+		return bean;
+	}
+
+	private void warnAboutEarlyBeans() {
+		if (!Standalone.isRequested(this.context.getEnvironment())) {
+			EarlyBeans.warnings(this.context.getBeanFactory(), this::isEligible)
+				.stream()
+				.filter(this.warnings::add)
+				.forEach(logger::warn);
+		}
 	}
 
 	@Override

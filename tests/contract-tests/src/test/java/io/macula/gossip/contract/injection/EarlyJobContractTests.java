@@ -1,0 +1,127 @@
+package io.macula.gossip.contract.injection;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.macula.gossip.actuate.GossipEndpoint;
+import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.contract.Warnings;
+import io.macula.gossip.leader.LeaderOnly;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests a {@link LeaderOnly} bean that a post-processor needs. Either its task is skipped
+ * on a follower, or a warning names the method and a fix that works.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class EarlyJobContractTests {
+
+	private final Cluster cluster = Cluster.inMemory();
+
+	@AfterEach
+	void close() {
+		this.cluster.close();
+	}
+
+	@Test
+	void beanThatAnOrderedPostProcessorNeedsShouldGetAWarning(CapturedOutput output) {
+		ApplicationContext context = start(Direct.class);
+		assertThat(Warnings.in(output)).singleElement().asString().contains("Migration.run", "ObjectProvider", "@Lazy");
+		assertThat(endpointWarnings(context)).singleElement().asString().contains("Migration.run");
+	}
+
+	@Test
+	void standaloneInstanceShouldGetNoWarning(CapturedOutput output) {
+		// The in-memory network would override the mode
+		try (Cluster alone = Cluster.onLoopback()) {
+			ApplicationContext context = alone.start(Application.class, (beans) -> beans.registerBean(Direct.class),
+					"macula.gossip.standalone=true");
+			assertThat(context.getBean(Migration.class).runs()).isOne();
+		}
+		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Provided.class, Proxied.class, Unordered.class })
+	void beanThatIsCreatedInTimeShouldSkipItsTaskWithoutAWarning(Class<?> postProcessor, CapturedOutput output) {
+		ApplicationContext context = start(postProcessor);
+		assertThat(context.getBean(Migration.class).runs()).isZero();
+		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	/**
+	 * Start an instance that does not lead.
+	 */
+	private ApplicationContext start(Class<?> postProcessor) {
+		return this.cluster.start(Application.class, (beans) -> {
+			this.cluster.control(beans);
+			beans.registerBean(postProcessor);
+		}, "macula.gossip.leader.enabled=true", "management.endpoints.web.exposure.include=gossip");
+	}
+
+	private static List<String> endpointWarnings(ApplicationContext context) {
+		return context.getBean(GossipEndpoint.class).gossip().clusters().get("default").warnings();
+	}
+
+	@EnableAutoConfiguration
+	@Import(Migration.class)
+	static class Application {
+
+	}
+
+	static class Migration {
+
+		private final AtomicInteger runs = new AtomicInteger();
+
+		@LeaderOnly
+		@EventListener(ApplicationReadyEvent.class)
+		void run() {
+			this.runs.incrementAndGet();
+		}
+
+		int runs() {
+			return this.runs.get();
+		}
+
+	}
+
+	interface OrderedPostProcessor extends BeanPostProcessor, Ordered {
+
+		@Override
+		default int getOrder() {
+			return 0;
+		}
+
+	}
+
+	record Direct(Migration migration) implements OrderedPostProcessor {
+	}
+
+	record Provided(ObjectProvider<Migration> migration) implements OrderedPostProcessor {
+	}
+
+	record Proxied(@Lazy Migration migration) implements OrderedPostProcessor {
+	}
+
+	record Unordered(Migration migration) implements BeanPostProcessor {
+	}
+
+}
