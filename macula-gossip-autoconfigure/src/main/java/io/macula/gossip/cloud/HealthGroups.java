@@ -15,4 +15,22 @@ public interface HealthGroups {
 	 */
 	@Nullable String status(String group);
 
+	/**
+	 * Return whether the health endpoint exists, without which there are no groups.
+	 * @return whether it does
+	 */
+	default boolean hasEndpoint() {
+		return true;
+	}
+
+	/**
+	 * Return the HTTP status with which the endpoint reports a status of a group.
+	 * @param group the name of the group
+	 * @param status a result of {@link #status}
+	 * @return the HTTP status code
+	 */
+	default int httpStatus(String group, String status) {
+		return 200;
+	}
+
 }

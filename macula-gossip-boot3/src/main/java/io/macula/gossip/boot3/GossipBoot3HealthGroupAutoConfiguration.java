@@ -1,13 +1,12 @@
 package io.macula.gossip.boot3;
 
-import java.util.Optional;
-
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.cloud.HealthGroups;
 import io.macula.gossip.cloud.Rotation;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.health.HealthEndpoint;
+import org.springframework.boot.actuate.health.HealthEndpointGroups;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -24,11 +23,9 @@ import org.springframework.context.annotation.Bean;
 public final class GossipBoot3HealthGroupAutoConfiguration {
 
 	@Bean
-	HealthGroups gossipHealthGroups(ObjectProvider<HealthEndpoint> endpoint) {
-		return (group) -> Optional.ofNullable(endpoint.getIfAvailable())
-			.map((health) -> health.healthForPath(group))
-			.map((health) -> health.getStatus().getCode())
-			.orElse(null);
+	HealthGroups gossipHealthGroups(ObjectProvider<HealthEndpoint> endpoint,
+			ObjectProvider<HealthEndpointGroups> groups) {
+		return new Boot3HealthGroups(endpoint, groups);
 	}
 
 }

@@ -2,7 +2,6 @@ package io.macula.gossip.autoconfigure.cloud;
 
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.autoconfigure.ConditionalOnFeature;
@@ -18,6 +17,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -51,11 +51,9 @@ public final class GossipHealthGroupAutoConfiguration {
 	static class SpringBoot4Configuration {
 
 		@Bean
-		HealthGroups gossipHealthGroups(ObjectProvider<HealthEndpoint> endpoint) {
-			return (group) -> Optional.ofNullable(endpoint.getIfAvailable())
-				.map((health) -> health.healthForPath(group))
-				.map((health) -> health.getStatus().getCode())
-				.orElse(null);
+		HealthGroups gossipHealthGroups(ObjectProvider<HealthEndpoint> endpoint,
+				ObjectProvider<HealthEndpointGroups> groups) {
+			return new Boot4HealthGroups(endpoint, groups);
 		}
 
 	}

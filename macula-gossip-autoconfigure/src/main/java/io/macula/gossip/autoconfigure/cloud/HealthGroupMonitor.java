@@ -20,13 +20,16 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Takes this instance out of rotation while a health group is down. It polls on its own
- * thread, because a health indicator may block.
+ * Takes this instance out of rotation while a health group is down, or has a status that
+ * the endpoint reports as a server error. It polls on its own thread, because a health
+ * indicator may block.
  */
 final class HealthGroupMonitor
 		implements SmartLifecycle, ApplicationListener<AvailabilityChangeEvent<?>>, DisposableBean {
 
 	private static final Log logger = LogFactory.getLog(Rotation.class);
+
+	private static final int SERVER_ERROR = 500;
 
 	private final String group;
 
@@ -60,6 +63,12 @@ final class HealthGroupMonitor
 			// A test lacks the variable that names the group
 			return;
 		}
+		if (!this.groups.hasEndpoint()) {
+			throw new GossipConfigurationException("discovery.health-group",
+					"The group '%s' cannot be evaluated, because the health endpoint is not exposed, or its access is none."
+						.formatted(this.group),
+					"Add health to management.endpoints.web.exposure.include, and do not exclude it. If access to endpoints is off, set management.endpoint.health.access=read-only.");
+		}
 		if (status() == null) {
 			throw new GossipConfigurationException("discovery.health-group",
 					"There is no health group named '%s'.".formatted(this.group),
@@ -84,7 +93,8 @@ final class HealthGroupMonitor
 		boolean down = true;
 		try {
 			String status = status();
-			down = "DOWN".equals(status) || "OUT_OF_SERVICE".equals(status);
+			down = "DOWN".equals(status) || "OUT_OF_SERVICE".equals(status)
+					|| (status != null && this.groups.httpStatus(this.group, status) >= SERVER_ERROR);
 		}
 		catch (RuntimeException | Error ex) {
 			if (!this.rotation.has(Rotation.Reason.UNHEALTHY)) {
