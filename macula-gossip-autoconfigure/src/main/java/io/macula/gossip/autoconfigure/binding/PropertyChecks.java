@@ -2,6 +2,7 @@ package io.macula.gossip.autoconfigure.binding;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.support.Advisory;
@@ -15,9 +16,13 @@ import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Bindable.BindRestriction;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Checks each value that Spring Boot binds below {@code macula.gossip}, whatever its
@@ -58,6 +63,9 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 
 		private final Placeholders placeholders = new Placeholders(PropertyChecks.this.environment);
 
+		private final Supplier<UnknownProperties> names = SingletonSupplier
+			.of(() -> new UnknownProperties(PropertyChecks.this.propertiesType));
+
 		private boolean gossipProperties;
 
 		private boolean standalone;
@@ -76,7 +84,26 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 					.bind(Standalone.PROPERTY, Boolean.class)
 					.orElseGet(() -> false);
 			}
+			if (this.gossipProperties && isEmptyHeading(name, context)) {
+				// Bind only its children, which other sources may have
+				return super.onStart(name, target.withBindRestrictions(BindRestriction.NO_DIRECT_PROPERTY), context);
+			}
 			return super.onStart(name, target, context);
+		}
+
+		/**
+		 * A YAML heading whose children are commented out has an empty value.
+		 */
+		private boolean isEmptyHeading(ConfigurationPropertyName name, BindContext context) {
+			if (this.names.get().isGroup(name)) {
+				for (ConfigurationPropertySource source : context.getSources()) {
+					ConfigurationProperty property = source.getConfigurationProperty(name);
+					if (property != null) {
+						return UnknownProperties.isEmpty(property);
+					}
+				}
+			}
+			return false;
 		}
 
 		@Override
@@ -140,11 +167,13 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 		public void onFinish(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
 				@Nullable Object result) throws Exception {
 			if (this.gossipProperties && context.getDepth() == 0) {
-				Advisory
-					.check("the names of the properties",
-							() -> new UnknownProperties(PropertyChecks.this.propertiesType).find(context.getSources(),
-									PropertyChecks.this.environment, this.placeholders::isReferenced)
-								.forEach(logger::warn));
+				Advisory.check("the names of the properties",
+						() -> this.names.get()
+							.find(context.getSources(), PropertyChecks.this.environment,
+									this.placeholders::isReferenced)
+							.forEach(logger::warn));
+				Advisory.check("the keys of the metadata",
+						() -> MetadataKeys.warning(context.getSources()).ifPresent(logger::warn));
 			}
 			super.onFinish(name, target, context, result);
 		}

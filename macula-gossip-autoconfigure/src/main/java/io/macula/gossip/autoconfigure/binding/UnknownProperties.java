@@ -2,6 +2,7 @@ package io.macula.gossip.autoconfigure.binding;
 
 import java.beans.PropertyDescriptor;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.util.ObjectUtils;
 
 /**
  * Finds configured names that were meant for this library but bind to nothing.
@@ -47,6 +49,11 @@ final class UnknownProperties {
 	 */
 	private final Map<String, Boolean> known = new TreeMap<>();
 
+	/**
+	 * The names that have others below them.
+	 */
+	private final Set<ConfigurationPropertyName> groups = new HashSet<>(Set.of(Setting.PREFIX, Setting.METADATA));
+
 	UnknownProperties(Class<?> propertiesType) {
 		addKnown("", propertiesType);
 	}
@@ -61,9 +68,18 @@ final class UnknownProperties {
 			}
 			else if (valueType.getName().startsWith("io.macula.")
 					&& property.getReadMethod().getName().startsWith("get")) {
+				this.groups.add(Setting.PREFIX.append(name));
 				addKnown(name + ".", valueType);
 			}
 		}
+	}
+
+	boolean isGroup(ConfigurationPropertyName name) {
+		return this.groups.contains(name);
+	}
+
+	static boolean isEmpty(@Nullable ConfigurationProperty property) {
+		return property != null && ObjectUtils.isEmpty(property.getValue());
 	}
 
 	/**
@@ -88,6 +104,7 @@ final class UnknownProperties {
 				boolean variables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
 				names.stream()
 					.filter((name) -> isIntendedForGossip(name, variables) && !isKnown(name, variables)
+							&& !(isGroup(name) && isEmpty(source.getConfigurationProperty(name)))
 							&& !referenced.test(name) && !ServiceLinks.includes(source, name)
 							&& !isAlsoExported(source.getConfigurationProperty(name), environment))
 					.forEach(
