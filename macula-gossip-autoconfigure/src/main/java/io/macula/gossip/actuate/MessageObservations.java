@@ -44,7 +44,7 @@ public class MessageObservations implements MessageObserver {
 	 */
 	private static final String OWN_PREFIX = "macula_gossip_";
 
-	private final ObservationRegistry registry;
+	private final Supplier<ObservationRegistry> registry;
 
 	private final Set<String> called = ConcurrentHashMap.newKeySet();
 
@@ -55,7 +55,21 @@ public class MessageObservations implements MessageObserver {
 	 * @param registry the registry that records the observations
 	 */
 	public MessageObservations(ObservationRegistry registry) {
+		this(() -> registry);
+	}
+
+	private MessageObservations(Supplier<ObservationRegistry> registry) {
 		this.registry = registry;
+	}
+
+	/**
+	 * Create an observer whose registry need not exist yet.
+	 * @param registry returns the registry; called for each observation
+	 * @return the observer
+	 * @since 0.7.6
+	 */
+	public static MessageObservations of(Supplier<ObservationRegistry> registry) {
+		return new MessageObservations(registry);
 	}
 
 	@Override
@@ -98,7 +112,7 @@ public class MessageObservations implements MessageObserver {
 	}
 
 	private Observation start(String name, String cluster, NodeName node, String handler) {
-		return Observation.createNotStarted(name, this.registry)
+		return Observation.createNotStarted(name, this.registry.get())
 			.contextualName(name + " " + handler)
 			.lowCardinalityKeyValue("cluster", cluster)
 			.lowCardinalityKeyValue("handler", handler)

@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipListener;
-import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.autoconfigure.binding.PropertyChecks;
@@ -45,6 +44,7 @@ import org.springframework.boot.system.JavaVersion;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
@@ -61,6 +61,7 @@ import org.springframework.util.StringUtils;
 @Conditional(OnGossipEnabled.class)
 @ImportRuntimeHints(DirectDelivery.Hints.class)
 @EnableConfigurationProperties(GossipProperties.class)
+@Import(LateBeans.class)
 public final class GossipAutoConfiguration {
 
 	private static final String THREAD_NAME_PREFIX = "gossip-";
@@ -84,7 +85,7 @@ public final class GossipAutoConfiguration {
 			ConfiguredMetadata metadata, WebServerMetadata web, ReadinessListener readiness, Rotation rotation,
 			@Qualifier("gossipTaskScheduler") ObjectProvider<TaskScheduler> taskScheduler,
 			ObjectProvider<LoopScheduler> loopScheduler, ContextTree contextTree, ObjectProvider<SslBundles> sslBundles,
-			ObjectProvider<GossipPeerSource> peerSources, ObjectProvider<GossipMessageConverter> messageConverter,
+			ObjectProvider<GossipPeerSource> peerSources, LateBeans lateBeans,
 			ObjectProvider<MessageObserver> messageObserver,
 			ObjectProvider<GossipClusterBuilderCustomizer> customizers) {
 		Environment environment = context.getEnvironment();
@@ -117,11 +118,12 @@ public final class GossipAutoConfiguration {
 			.defaultMetadata(defaultMetadata(context, web))
 			.ready(readiness.isReady())
 			.trustOpenCluster(properties.isTrustOpenCluster())
-			.messageConverter(messageConverter.getIfUnique())
+			.messageConverter(lateBeans.converter())
 
 			.publishTo(contextTree::publish)
 			.listeners(contextTree::listeners);
 		ServiceHooks.install(builder, rotation::filter, contextTree::awaitListeners);
+		ServiceHooks.beforeStart(builder, lateBeans::beforeStart);
 		TestEnvironment.guard(builder, environment);
 		if (FeatureSwitch.PHOENIX.isOn(environment)) {
 			ServiceHooks.usePhoenix(builder);

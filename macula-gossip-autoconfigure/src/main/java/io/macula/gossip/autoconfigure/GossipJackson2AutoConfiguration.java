@@ -3,6 +3,7 @@ package io.macula.gossip.autoconfigure;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.json.Jackson2MessageConverter;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -13,6 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that converts records and beans in
@@ -21,12 +23,13 @@ import org.springframework.context.annotation.Conditional;
 @AutoConfiguration(before = GossipJacksonAutoConfiguration.class)
 @ConditionalOnClass(ObjectMapper.class)
 @Conditional({ OnGossipEnabled.class, GossipJackson2AutoConfiguration.Jackson2Preferred.class })
+@Import(LateBeans.class)
 public final class GossipJackson2AutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(GossipMessageConverter.class)
-	Jackson2MessageConverter gossipJackson2MessageConverter(ObjectProvider<ObjectMapper> mapper) {
-		return new Jackson2MessageConverter(mapper.getIfUnique());
+	Jackson2MessageConverter gossipJackson2MessageConverter(ObjectProvider<ObjectMapper> mapper, LateBeans lateBeans) {
+		return Jackson2MessageConverter.of(lateBeans.<@Nullable ObjectMapper>mapper(mapper::getIfUnique));
 	}
 
 	static class Jackson2Preferred extends AnyNestedCondition {

@@ -11,6 +11,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that converts records and beans in
@@ -19,12 +20,13 @@ import org.springframework.context.annotation.Conditional;
 @AutoConfiguration
 @ConditionalOnClass(JsonMapper.class)
 @Conditional(OnGossipEnabled.class)
+@Import(LateBeans.class)
 public final class GossipJacksonAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(GossipMessageConverter.class)
-	JacksonMessageConverter gossipMessageConverter(ObjectProvider<JsonMapper> mapper) {
-		return new JacksonMessageConverter(mapper.getIfUnique(JsonMapper::shared));
+	JacksonMessageConverter gossipMessageConverter(ObjectProvider<JsonMapper> mapper, LateBeans lateBeans) {
+		return JacksonMessageConverter.of(lateBeans.mapper(() -> mapper.getIfUnique(JsonMapper::shared)));
 	}
 
 }

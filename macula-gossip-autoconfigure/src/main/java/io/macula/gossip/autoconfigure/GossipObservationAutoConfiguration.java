@@ -4,6 +4,7 @@ import io.macula.gossip.actuate.MessageObservations;
 import io.macula.gossip.message.MessageObserver;
 import io.micrometer.observation.ObservationRegistry;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -11,6 +12,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for {@link MessageObservations}.
@@ -21,12 +23,13 @@ import org.springframework.context.annotation.Conditional;
 @ConditionalOnClass(ObservationRegistry.class)
 @ConditionalOnBean(ObservationRegistry.class)
 @Conditional(OnGossipEnabled.class)
+@Import(LateBeans.class)
 public final class GossipObservationAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(MessageObserver.class)
-	MessageObservations gossipMessageObservations(ObservationRegistry registry) {
-		return new MessageObservations(registry);
+	MessageObservations gossipMessageObservations(ObjectProvider<ObservationRegistry> registry, LateBeans lateBeans) {
+		return MessageObservations.of(lateBeans.registry(registry::getObject));
 	}
 
 }

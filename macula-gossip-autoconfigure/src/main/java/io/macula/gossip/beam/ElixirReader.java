@@ -25,6 +25,7 @@ import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.message.Conversion;
 import io.macula.gossip.message.ErlangForms;
 import io.macula.gossip.message.TreeConverter;
+import io.macula.gossip.support.DeferredConverter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
@@ -57,8 +58,8 @@ final class ElixirReader {
 	 */
 	@Nullable Object read(Term term, Type type) {
 		ResolvableType resolved = Conversion.orObject(ResolvableType.forType(type));
-		GossipMessageConverter converter = this.converter;
-		if (converter == null || !needsMapper(resolved)) {
+		GossipMessageConverter converter = needsMapper(resolved) ? DeferredConverter.resolve(this.converter) : null;
+		if (converter == null) {
 			return plain(term, resolved);
 		}
 		Object tree = tree(term);
@@ -187,7 +188,7 @@ final class ElixirReader {
 	}
 
 	private Object opaque(Object value) {
-		if (this.converter instanceof TreeConverter) {
+		if (DeferredConverter.resolve(this.converter) instanceof TreeConverter) {
 			return value;
 		}
 		throw new UnreadableMessageException(

@@ -19,6 +19,7 @@ import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.message.ErlangForms;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.TreeConverter;
+import io.macula.gossip.support.DeferredConverter;
 import io.macula.gossip.support.MissingHints;
 import org.jspecify.annotations.Nullable;
 
@@ -36,12 +37,12 @@ final class ElixirWriter {
 
 	private static final int MAX_PLAIN_SCALE = 100;
 
-	private final @Nullable TreeConverter trees;
+	private final @Nullable GossipMessageConverter converter;
 
 	private final MessageCodec codec;
 
 	ElixirWriter(@Nullable GossipMessageConverter converter) {
-		this.trees = (converter instanceof TreeConverter jackson) ? jackson : null;
+		this.converter = converter;
 		this.codec = new MessageCodec(converter);
 	}
 
@@ -90,11 +91,10 @@ final class ElixirWriter {
 
 	private Term object(Object value, Use use, int depth) {
 		MissingHints.check(value);
-		TreeConverter trees = this.trees;
-		if (trees == null || isScalar(value)) {
-			return (value instanceof Record) ? map(components(value), use, depth) : this.codec.write(value, false);
+		if (!isScalar(value) && DeferredConverter.resolve(this.converter) instanceof TreeConverter trees) {
+			return write(toTree(trees, value), use, depth + 1);
 		}
-		return write(toTree(trees, value), use, depth + 1);
+		return (value instanceof Record) ? map(components(value), use, depth) : this.codec.write(value, false);
 	}
 
 	private static boolean isScalar(Object value) {

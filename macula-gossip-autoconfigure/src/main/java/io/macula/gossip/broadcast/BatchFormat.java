@@ -13,6 +13,7 @@ import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
+import io.macula.gossip.support.DeferredConverter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -112,8 +113,9 @@ public final class BatchFormat {
 	}
 
 	private GossipMessageConverter converter() {
-		Assert.state(this.converter != null, "No JSON converter is available; add spring-boot-starter-jackson");
-		return this.converter;
+		GossipMessageConverter converter = DeferredConverter.resolve(this.converter);
+		Assert.state(converter != null, "No JSON converter is available; add spring-boot-starter-jackson");
+		return converter;
 	}
 
 	private static Map<String, String> headers(@Nullable Term term) {

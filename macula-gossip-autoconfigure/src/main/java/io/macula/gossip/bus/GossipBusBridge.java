@@ -13,6 +13,7 @@ import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Item;
 import io.macula.gossip.broadcast.Receiver;
 import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.json.Derived;
 import io.macula.gossip.json.JsonReader;
 import io.macula.gossip.json.NamingModule;
 import io.macula.gossip.support.CheckingConverter;
@@ -48,11 +49,7 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 
 	private final Broadcast broadcast;
 
-	private final JsonMapper mapper;
-
-	private final JsonReader reader;
-
-	private final CheckingConverter check;
+	private final Supplier<Json> json;
 
 	private final Supplier<Consumer<RemoteApplicationEvent>> consumer;
 
@@ -68,20 +65,21 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 	 */
 	public GossipBusBridge(Broadcast broadcast, JsonMapper mapper, Collection<Class<?>> types,
 			Supplier<Consumer<RemoteApplicationEvent>> consumer, Environment environment) {
+		this(broadcast, () -> mapper, types, consumer, environment);
+	}
 
+	/**
+	 * Create a bridge whose mapper need not exist yet.
+	 * @param broadcast the channel
+	 * @param mapper returns the application's mapper, the same each time
+	 * @param types the application's own event types
+	 * @param consumer returns what takes the events of other nodes
+	 * @param environment enables remote environment changes and shutdown
+	 */
+	public GossipBusBridge(Broadcast broadcast, Supplier<JsonMapper> mapper, Collection<Class<?>> types,
+			Supplier<Consumer<RemoteApplicationEvent>> consumer, Environment environment) {
 		this.broadcast = broadcast;
-		// The application's mapper may know more subtypes, and it shares them with its
-		// copies
-		this.mapper = JsonReader.keepingOffsets(mapper)
-			.addModule(new NamingModule())
-			.subtypeResolver(new StdSubtypeResolver())
-			.registerSubtypes(acceptedTypes(types))
-			.deactivateDefaultTyping()
-			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
-					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-			.build();
-		this.reader = JsonReader.forSpringEvents(this.mapper);
-		this.check = this.reader.newCheck();
+		this.json = new Derived<>(mapper, () -> Json.of(mapper.get(), types));
 		this.consumer = consumer;
 		this.environment = environment;
 	}
@@ -99,6 +97,8 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 
 	@Override
 	public void afterSingletonsInstantiated() {
+		// A mapper that cannot be copied fails at start-up
+		this.json.get();
 		this.broadcast.open(this);
 	}
 
@@ -108,8 +108,8 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 			return;
 		}
 		String name = event.getClass().getSimpleName();
-		byte[] json = this.mapper.writeValueAsBytes(event);
-		this.check.check(event.getClass());
+		byte[] json = this.json.get().mapper().writeValueAsBytes(event);
+		this.json.get().types().check(event.getClass());
 		this.broadcast.send(new Item(name, json), Audience.ALL)
 			.thenAccept((receipt) -> receipt.unreachable()
 				.forEach((node) -> this.broadcast.statistics()
@@ -134,7 +134,9 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 	private @Nullable RemoteApplicationEvent read(NodeName sender, Item item) {
 		String name = LogText.sanitize(item.name());
 		try {
-			return this.reader.read((mapper) -> mapper.readValue(item.payload(), RemoteApplicationEvent.class));
+			return this.json.get()
+				.reader()
+				.read((mapper) -> mapper.readValue(item.payload(), RemoteApplicationEvent.class));
 		}
 		catch (InvalidTypeIdException ex) {
 			this.broadcast.statistics()
@@ -164,6 +166,25 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 			}
 		}
 		return true;
+	}
+
+	private record Json(JsonMapper mapper, JsonReader reader, CheckingConverter types) {
+
+		static Json of(JsonMapper applicationMapper, Collection<Class<?>> types) {
+			// The application's mapper may know more subtypes, and it shares them with
+			// its copies
+			JsonMapper mapper = JsonReader.keepingOffsets(applicationMapper)
+				.addModule(new NamingModule())
+				.subtypeResolver(new StdSubtypeResolver())
+				.registerSubtypes(acceptedTypes(types))
+				.deactivateDefaultTyping()
+				.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+						DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+				.build();
+			JsonReader reader = JsonReader.forSpringEvents(mapper);
+			return new Json(mapper, reader, reader.newCheck());
+		}
+
 	}
 
 }

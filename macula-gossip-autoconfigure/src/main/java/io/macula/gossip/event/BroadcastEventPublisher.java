@@ -15,6 +15,7 @@ import io.macula.gossip.broadcast.Item;
 import io.macula.gossip.broadcast.Receipt;
 import io.macula.gossip.broadcast.Transactions;
 import io.macula.gossip.support.CheckingConverter;
+import io.macula.gossip.support.DeferredConverter;
 import io.macula.gossip.support.LogText;
 import io.macula.gossip.support.MissingHints;
 import io.micrometer.observation.ObservationRegistry;
@@ -53,6 +54,12 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 
 	public BroadcastEventPublisher(Broadcast broadcast, EventTypes types, @Nullable GossipMessageConverter converter,
 			ApplicationEventPublisher local, @Nullable String application, ObservationRegistry observations,
+			Supplier<Boolean> reactiveTransactions) {
+		this(broadcast, types, converter, local, application, () -> observations, reactiveTransactions);
+	}
+
+	public BroadcastEventPublisher(Broadcast broadcast, EventTypes types, @Nullable GossipMessageConverter converter,
+			ApplicationEventPublisher local, @Nullable String application, Supplier<ObservationRegistry> observations,
 			Supplier<Boolean> reactiveTransactions) {
 		this.reactiveTransactions = reactiveTransactions;
 		this.broadcast = broadcast;
@@ -114,13 +121,14 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 
 	private Item serialize(Object event) {
 		String name = EventTypes.nameOf(event.getClass());
-		Assert.isTrue(this.converter != null,
+		GossipMessageConverter converter = DeferredConverter.resolve(this.converter);
+		Assert.isTrue(converter != null,
 				() -> "The event '%s' cannot be serialized: add spring-boot-starter-jackson, or define a GossipMessageConverter bean."
 					.formatted(name));
 		MissingHints.check(event);
 		Item item;
 		try {
-			item = new Item(name, this.converter.write(event), new HashMap<>());
+			item = new Item(name, converter.write(event), new HashMap<>());
 		}
 		catch (RuntimeException | StackOverflowError ex) {
 			throw new IllegalArgumentException(
@@ -133,7 +141,7 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 			type = generic.getType();
 		}
 		this.broadcast.checkSize(item);
-		if (this.converter instanceof CheckingConverter checking && !this.broadcast.isStandalone()) {
+		if (converter instanceof CheckingConverter checking && !this.broadcast.isStandalone()) {
 			checking.check(type);
 		}
 		return item;

@@ -16,9 +16,9 @@ import io.micrometer.observation.transport.SenderContext;
  */
 final class EventObservations {
 
-	private final ObservationRegistry registry;
+	private final Supplier<ObservationRegistry> registry;
 
-	EventObservations(ObservationRegistry registry) {
+	EventObservations(Supplier<ObservationRegistry> registry) {
 		this.registry = registry;
 	}
 
@@ -46,7 +46,7 @@ final class EventObservations {
 	 * Return an action that continues the current trace on another thread.
 	 */
 	Runnable inCurrentScope(Runnable action) {
-		Observation current = this.registry.getCurrentObservation();
+		Observation current = this.registry.get().getCurrentObservation();
 		return (current != null) ? () -> current.scoped(action) : action;
 	}
 
@@ -64,7 +64,7 @@ final class EventObservations {
 	}
 
 	private Observation start(String name, String event, Supplier<Observation.Context> context) {
-		return Observation.createNotStarted(name, context, this.registry)
+		return Observation.createNotStarted(name, context, this.registry.get())
 			.contextualName(name + " " + event)
 			.lowCardinalityKeyValue("event", event)
 			.start();

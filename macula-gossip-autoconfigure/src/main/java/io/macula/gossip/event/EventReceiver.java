@@ -8,6 +8,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Item;
 import io.macula.gossip.broadcast.Receiver;
 import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.support.DeferredConverter;
 import io.macula.gossip.support.LogText;
 import org.jspecify.annotations.Nullable;
 
@@ -76,8 +77,9 @@ final class EventReceiver implements Receiver {
 			return null;
 		}
 		try {
-			Assert.state(this.converter != null, "no JSON converter is available; add spring-boot-starter-jackson");
-			return Objects.requireNonNull(this.converter.readLeniently(item.payload(), type), "the JSON is null");
+			GossipMessageConverter converter = DeferredConverter.resolve(this.converter);
+			Assert.state(converter != null, "no JSON converter is available; add spring-boot-starter-jackson");
+			return Objects.requireNonNull(converter.readLeniently(item.payload(), type), "the JSON is null");
 		}
 		catch (RuntimeException | StackOverflowError ex) {
 			this.statistics.discarded(Statistics.Result.UNREADABLE, item.name(),

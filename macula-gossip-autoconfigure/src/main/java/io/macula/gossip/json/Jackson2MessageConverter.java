@@ -53,14 +53,28 @@ public class Jackson2MessageConverter implements GossipMessageConverter, TreeCon
 	 * @param applicationMapper the application's mapper, which is copied; ignored unless
 	 * it writes JSON
 	 */
-	@SuppressWarnings("this-escape") // The suppliers run only after construction
 	public Jackson2MessageConverter(@Nullable ObjectMapper applicationMapper) {
-		// An application that sends no JSON need not build them
-		this.mapper = SingletonSupplier.of(() -> createMapper(applicationMapper));
-		this.valueMapper = SingletonSupplier.of(this::createValueMapper);
+		this(() -> applicationMapper);
+	}
+
+	@SuppressWarnings("this-escape") // The suppliers run only after construction
+	private Jackson2MessageConverter(Supplier<@Nullable ObjectMapper> source) {
+		this.mapper = new Derived<>(source, () -> createMapper(source.get()));
+		this.valueMapper = new Derived<>(source, this::createValueMapper);
 		this.check = new TypeCheck((type) -> new Jackson2TypeDescriptions(this.mapper.get()).of(type));
-		this.treeWriter = SingletonSupplier.of(() -> new Jackson2TreeWriter(new MapperCopy(this.mapper.get())));
-		this.treeReader = SingletonSupplier.of(() -> new Jackson2TreeReader(new MapperCopy(this.mapper.get())));
+		this.treeWriter = new Derived<>(source, () -> new Jackson2TreeWriter(new MapperCopy(this.mapper.get())));
+		this.treeReader = new Derived<>(source, () -> new Jackson2TreeReader(new MapperCopy(this.mapper.get())));
+	}
+
+	/**
+	 * Create a converter whose mapper need not exist yet.
+	 * @param mapper returns the same mapper each time, or {@code null} for the default
+	 * one; called for each conversion
+	 * @return the converter
+	 * @since 0.7.6
+	 */
+	public static Jackson2MessageConverter of(Supplier<@Nullable ObjectMapper> mapper) {
+		return new Jackson2MessageConverter(mapper);
 	}
 
 	private ObjectMapper createMapper(@Nullable ObjectMapper applicationMapper) {

@@ -44,26 +44,40 @@ public class JacksonMessageConverter implements GossipMessageConverter, TreeConv
 
 	private final Supplier<TreeReader> treeReader;
 
-	@SuppressWarnings("this-escape") // The suppliers run only after construction
 	public JacksonMessageConverter(JsonMapper mapper) {
-		// Build the mappers on first use, because many applications send no JSON
-		this.mapper = SingletonSupplier.of(() -> JsonReader.keepingOffsets(mapper)
+		this(() -> mapper);
+	}
+
+	@SuppressWarnings("this-escape") // The suppliers run only after construction
+	private JacksonMessageConverter(Supplier<JsonMapper> source) {
+		this.mapper = new Derived<>(source, () -> JsonReader.keepingOffsets(source.get())
 			// Default typing would let a message choose which classes to instantiate
 			.deactivateDefaultTyping()
 			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
 			.addModule(this.naming.get())
 			.build());
-		this.reader = SingletonSupplier.of(() -> JsonReader.of(this.mapper.get()));
-		this.valueReader = SingletonSupplier.of(() -> JsonReader.of(this.mapper.get()
-			.rebuild()
-			.disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-			.enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
-			.addModule(new SimpleModule("macula-gossip")
-				.setDeserializerModifier(new Scalars(TreeCoercions.BYTES, TreeCoercions::refuseText)))
-			.build()));
-		this.check = SingletonSupplier.of(() -> this.reader.get().newCheck());
-		this.treeWriter = SingletonSupplier.of(() -> new TreeWriter(this.mapper.get()));
-		this.treeReader = SingletonSupplier.of(() -> new TreeReader(this.mapper.get()));
+		this.reader = new Derived<>(source, () -> JsonReader.of(this.mapper.get()));
+		this.valueReader = new Derived<>(source,
+				() -> JsonReader.of(this.mapper.get()
+					.rebuild()
+					.disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+					.enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+					.addModule(new SimpleModule("macula-gossip")
+						.setDeserializerModifier(new Scalars(TreeCoercions.BYTES, TreeCoercions::refuseText)))
+					.build()));
+		this.check = new Derived<>(source, () -> this.reader.get().newCheck());
+		this.treeWriter = new Derived<>(source, () -> new TreeWriter(this.mapper.get()));
+		this.treeReader = new Derived<>(source, () -> new TreeReader(this.mapper.get()));
+	}
+
+	/**
+	 * Create a converter whose mapper need not exist yet.
+	 * @param mapper returns the same mapper each time; called for each conversion
+	 * @return the converter
+	 * @since 0.7.6
+	 */
+	public static JacksonMessageConverter of(Supplier<JsonMapper> mapper) {
+		return new JacksonMessageConverter(mapper);
 	}
 
 	@Override

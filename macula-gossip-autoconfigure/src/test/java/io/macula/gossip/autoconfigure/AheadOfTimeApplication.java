@@ -1,7 +1,16 @@
 package io.macula.gossip.autoconfigure;
 
+import java.nio.charset.StandardCharsets;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipMessageConverter;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
@@ -11,8 +20,19 @@ import org.springframework.context.annotation.Configuration;
  */
 @Configuration(proxyBeanMethods = false)
 @ImportAutoConfiguration({ GossipAutoConfiguration.class, GossipEndpointAutoConfiguration.class,
-		GossipHealthContributorAutoConfiguration.class, GossipMetricsAutoConfiguration.class })
+		GossipHealthContributorAutoConfiguration.class, GossipMetricsAutoConfiguration.class,
+		GossipJacksonAutoConfiguration.class })
 public class AheadOfTimeApplication {
+
+	@Bean
+	JsonMapper mapperThatNeedsTheService(GossipClusterService service) {
+		return JsonMapper.builder().enable(JsonWriteFeature.WRITE_NUMBERS_AS_STRINGS).build();
+	}
+
+	@Bean
+	ApplicationRunner printJson(GossipMessageConverter converter) {
+		return (arguments) -> System.out.println("JSON: " + new String(converter.write(42), StandardCharsets.UTF_8));
+	}
 
 	/**
 	 * Start the application.

@@ -66,6 +66,7 @@ class AheadOfTimeTests {
 			application.awaitLine((line) -> line.contains("Starting AOT-processed"));
 			application.awaitLine((line) -> line.contains("other@127.0.0.1 is up"));
 			Awaitility.await().until(() -> other.getConnected().size() == 1);
+			Awaitility.await().until(() -> application.lines().contains("JSON: \"42\""));
 			GossipNode node = other.getNodes().get(0);
 			assertThat(node.application()).isEqualTo("orders");
 			assertThat(node.metadata()).containsEntry("zone", "north");

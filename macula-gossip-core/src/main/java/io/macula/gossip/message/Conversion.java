@@ -22,6 +22,7 @@ import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
+import io.macula.gossip.support.DeferredConverter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
@@ -249,12 +250,13 @@ public final class Conversion {
 	 * Deserialize JSON to the given type.
 	 */
 	@Nullable Object json(byte[] json, ResolvableType type) {
-		if (this.converter == null) {
+		GossipMessageConverter converter = DeferredConverter.resolve(this.converter);
+		if (converter == null) {
 			throw new UnreadableMessageException(
 					"The message is JSON, but no converter is available; add spring-boot-starter-jackson or define a GossipMessageConverter bean");
 		}
 		try {
-			return this.converter.readLeniently(json, type.getType());
+			return converter.readLeniently(json, type.getType());
 		}
 		catch (RuntimeException | StackOverflowError ex) {
 			throw new UnreadableMessageException("Cannot convert the JSON message to %s: %s".formatted(type, ex), ex);
@@ -262,11 +264,12 @@ public final class Conversion {
 	}
 
 	private @Nullable Object viaJson(Object value, ResolvableType type) {
-		if (this.converter == null || !isJsonSafe(value)) {
+		GossipMessageConverter converter = DeferredConverter.resolve(this.converter);
+		if (converter == null || !isJsonSafe(value)) {
 			throw mismatch(value, type);
 		}
 		try {
-			return this.converter.convert(value, type.getType());
+			return converter.convert(value, type.getType());
 		}
 		catch (RuntimeException | StackOverflowError ex) {
 			throw new UnreadableMessageException("%s: %s".formatted(mismatch(value, type).getMessage(), ex), ex);

@@ -15,6 +15,7 @@ import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.support.CheckingConverter;
+import io.macula.gossip.support.DeferredConverter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
@@ -83,9 +84,11 @@ public final class MessageCodec {
 		if (value instanceof Character || value instanceof byte[]) {
 			return Kind.of(value).write(value);
 		}
-		GossipMessageConverter converter = this.converter;
-		if (value != null && converter != null && Kind.of(value) == Kind.JSON) {
-			return Term.of(converter.read(TypedWriter.json(converter, value), Object.class));
+		if (value != null && this.converter != null && Kind.of(value) == Kind.JSON) {
+			GossipMessageConverter converter = DeferredConverter.resolve(this.converter);
+			if (converter != null) {
+				return Term.of(converter.read(TypedWriter.json(converter, value), Object.class));
+			}
 		}
 		return Term.of(value);
 	}

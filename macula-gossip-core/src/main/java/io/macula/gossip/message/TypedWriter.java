@@ -19,6 +19,7 @@ import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TermLimits;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.support.CheckingConverter;
+import io.macula.gossip.support.DeferredConverter;
 import io.macula.gossip.support.MissingHints;
 import org.jspecify.annotations.Nullable;
 
@@ -145,17 +146,18 @@ final class TypedWriter {
 	}
 
 	private byte[] json(Object value) {
-		if (this.converter == null) {
+		GossipMessageConverter converter = DeferredConverter.resolve(this.converter);
+		if (converter == null) {
 			throw new IllegalArgumentException(
 					"%s cannot be sent: no JSON converter is available; add spring-boot-starter-jackson or define a GossipMessageConverter bean"
 						.formatted(value.getClass().getTypeName()));
 		}
-		byte[] json = json(this.converter, value);
+		byte[] json = json(converter, value);
 		if (!this.budget.add(json)) {
 			throw new IllegalArgumentException("%s cannot be sent: its JSON has more than %d values, or is not UTF-8"
 				.formatted(value.getClass().getTypeName(), JsonBudget.MAX_VALUES));
 		}
-		if (this.converter instanceof CheckingConverter checking) {
+		if (converter instanceof CheckingConverter checking) {
 			this.check.accept(checking, value.getClass());
 		}
 		return json;

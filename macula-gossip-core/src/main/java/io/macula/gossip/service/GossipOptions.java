@@ -110,6 +110,9 @@ final class GossipOptions {
 	Runnable awaitListeners = () -> {
 	};
 
+	Runnable beforeStart = () -> {
+	};
+
 	Consumer<GossipSettings> beforeSockets = (settings) -> {
 	};
 
@@ -184,7 +187,7 @@ final class GossipOptions {
 		return new Callbacks(
 				SettingChecks.peerSources(unlessStandalone(this.peers), this.port, unlessStandalone(this.peerSources)),
 				this.messageObserver, this.metadata, this.defaultMetadata, this.metadataFilter, this.listeners,
-				this.readinessListeners, this.awaitListeners, this.beforeSockets);
+				this.readinessListeners, this.awaitListeners, this.beforeStart, this.beforeSockets);
 	}
 
 }

@@ -156,6 +156,8 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 
 	@Override
 	public void start() {
+		// Not under the lock, because it may create beans that use this service
+		this.settings.callbacks().beforeStart().run();
 		// Any thread may start the node, whose own threads take their class loader from
 		// it
 		Thread caller = Thread.currentThread();

@@ -40,6 +40,16 @@ public final class ServiceHooks {
 	}
 
 	/**
+	 * Add a step that runs on the thread that starts the service, before any message can
+	 * arrive.
+	 * @param builder the builder of the service
+	 * @param step the step
+	 */
+	public static void beforeStart(GossipClusterBuilder builder, Runnable step) {
+		builder.options.beforeStart = step;
+	}
+
+	/**
 	 * Add a check that runs whenever the service starts with real sockets.
 	 * @param builder the builder of the service
 	 * @param check takes the settings of the service, and throws to prevent the start

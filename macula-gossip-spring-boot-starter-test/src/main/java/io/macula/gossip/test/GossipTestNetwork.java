@@ -29,6 +29,7 @@ import io.macula.gossip.multicast.GroupChannel.Arrival;
 import io.macula.gossip.net.IpLiteral;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
+import io.macula.gossip.support.DeferredConverter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -111,7 +112,8 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	 */
 	@Autowired
 	void useConverter(ObjectProvider<GossipMessageConverter> converter) {
-		this.codec = new MessageCodec(converter.getIfUnique());
+		// The service needs this bean, and the converter may need the service
+		this.codec = new MessageCodec(new DeferredConverter(converter::getIfUnique));
 	}
 
 	MessageCodec codec() {

@@ -3,13 +3,13 @@ package io.macula.gossip.autoconfigure.beam;
 import java.util.Objects;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.actuate.BroadcastMetrics;
 import io.macula.gossip.autoconfigure.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.ConditionalOnStandaloneWithout;
 import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.LateBeans;
 import io.macula.gossip.beam.ErlangRpc;
 import io.macula.gossip.beam.GossipErlangRpc;
 import io.macula.gossip.beam.GossipPhoenixPubSub;
@@ -30,6 +30,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 
 /**
@@ -39,16 +40,17 @@ import org.springframework.context.annotation.Lazy;
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnBean(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
+@Import(LateBeans.class)
 public final class GossipBeamAutoConfiguration {
 
 	@Bean
 	@Lazy
 	@ConditionalOnSingleCandidate(GossipClusterService.class)
 	@ConditionalOnMissingBean
-	ErlangRpc gossipErlangRpc(GossipClusterService cluster, GossipProperties properties,
-			ObjectProvider<GossipMessageConverter> converter, ConfigurableListableBeanFactory beans) {
+	ErlangRpc gossipErlangRpc(GossipClusterService cluster, GossipProperties properties, LateBeans lateBeans,
+			ConfigurableListableBeanFactory beans) {
 		return new GossipErlangRpc(cluster, !properties.getErlangNodes().isEmpty() && !Standalone.isActive(cluster),
-				converter.getIfUnique(), beans.getBeanClassLoader());
+				lateBeans.converter(), beans.getBeanClassLoader());
 	}
 
 	@Bean
@@ -56,10 +58,10 @@ public final class GossipBeamAutoConfiguration {
 	@ConditionalOnSingleCandidate(GossipClusterService.class)
 	@ConditionalOnMissingBean(value = PhoenixPubSub.class, ignored = StandalonePubSub.class)
 	GossipPhoenixPubSub gossipPhoenixPubSub(GossipClusterService cluster, GossipProperties properties,
-			ObjectProvider<GossipMessageConverter> converter) {
+			LateBeans lateBeans) {
 		properties.requireLinks("phoenix.pubsub");
 		return new GossipPhoenixPubSub(cluster, Objects.requireNonNullElse(properties.getPhoenix().getPubsub(), ""),
-				properties.getPhoenix().getPoolSize(), !properties.getErlangNodes().isEmpty(), converter.getIfUnique());
+				properties.getPhoenix().getPoolSize(), !properties.getErlangNodes().isEmpty(), lateBeans.converter());
 	}
 
 	@Bean

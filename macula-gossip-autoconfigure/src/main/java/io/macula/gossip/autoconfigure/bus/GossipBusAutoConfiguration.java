@@ -3,9 +3,9 @@ package io.macula.gossip.autoconfigure.bus;
 import java.io.IOException;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.LateBeans;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Channel;
 import io.macula.gossip.broadcast.ChannelPolicy;
@@ -28,6 +28,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
@@ -45,21 +46,21 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @ConditionalOnMissingBean(BusBridge.class)
 @ConditionalOnSingleCandidate(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
+@Import(LateBeans.class)
 public final class GossipBusAutoConfiguration {
 
 	@Bean
-	Broadcast gossipBusBroadcast(GossipClusterService cluster, ObjectProvider<GossipMessageConverter> converter,
-			GossipProperties properties) {
-		return new Broadcast(cluster, Channel.BUS, ChannelPolicy.forEvents("bus events"), converter.getIfUnique(),
+	Broadcast gossipBusBroadcast(GossipClusterService cluster, LateBeans lateBeans, GossipProperties properties) {
+		return new Broadcast(cluster, Channel.BUS, ChannelPolicy.forEvents("bus events"), lateBeans.converter(),
 				properties.getDistribution().getMaxMessageSize());
 	}
 
 	@Bean
 	GossipBusBridge gossipBusBridge(@Qualifier("gossipBusBroadcast") Broadcast broadcast,
-			ObjectProvider<JsonMapper> mapper, ObjectProvider<BusConsumer> consumer,
+			ObjectProvider<JsonMapper> mapper, LateBeans lateBeans, ObjectProvider<BusConsumer> consumer,
 			ConfigurableListableBeanFactory beans, Environment environment) throws IOException {
-		return new GossipBusBridge(broadcast, mapper.getIfUnique(JsonMapper::shared), BusEventTypes.of(beans),
-				consumer::getObject, environment);
+		return new GossipBusBridge(broadcast, lateBeans.mapper(() -> mapper.getIfUnique(JsonMapper::shared)),
+				BusEventTypes.of(beans), consumer::getObject, environment);
 	}
 
 	static class OnNoBinder implements Condition {

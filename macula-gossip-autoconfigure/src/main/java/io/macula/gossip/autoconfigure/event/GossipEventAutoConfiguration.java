@@ -1,11 +1,11 @@
 package io.macula.gossip.autoconfigure.event;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.autoconfigure.ApplicationName;
 import io.macula.gossip.autoconfigure.ContextTree;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.LateBeans;
 import io.macula.gossip.autoconfigure.scan.ApplicationMethods;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Channel;
@@ -30,6 +30,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
@@ -40,6 +41,7 @@ import org.springframework.util.function.SingletonSupplier;
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnSingleCandidate(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
+@Import(LateBeans.class)
 public final class GossipEventAutoConfiguration {
 
 	@Bean
@@ -72,20 +74,20 @@ public final class GossipEventAutoConfiguration {
 	}
 
 	@Bean
-	Broadcast gossipEventBroadcast(GossipClusterService cluster, ObjectProvider<GossipMessageConverter> converter,
-			GossipProperties properties) {
-		return new Broadcast(cluster, Channel.EVENTS, ChannelPolicy.forEvents("events"), converter.getIfUnique(),
+	Broadcast gossipEventBroadcast(GossipClusterService cluster, LateBeans lateBeans, GossipProperties properties) {
+		return new Broadcast(cluster, Channel.EVENTS, ChannelPolicy.forEvents("events"), lateBeans.converter(),
 				properties.getDistribution().getMaxMessageSize());
 	}
 
 	@Bean
 	@ConditionalOnMissingBean(ClusterEventPublisher.class)
 	BroadcastEventPublisher gossipClusterEventPublisher(@Qualifier("gossipEventBroadcast") Broadcast broadcast,
-			ListenerTypeCollector collector, ObjectProvider<GossipMessageConverter> converter,
-			ApplicationContext context, ObjectProvider<ObservationRegistry> observations) {
-		return new BroadcastEventPublisher(broadcast, collector.types(), converter.getIfUnique(),
+			ListenerTypeCollector collector, LateBeans lateBeans, ApplicationContext context,
+			ObjectProvider<ObservationRegistry> observations) {
+		return new BroadcastEventPublisher(broadcast, collector.types(), lateBeans.converter(),
 				ContextTree.publisherOf(context), ApplicationName.of(context.getEnvironment()),
-				observations.getIfUnique(() -> ObservationRegistry.NOOP), Transactions.areReactive(context));
+				lateBeans.registry(() -> observations.getIfUnique(() -> ObservationRegistry.NOOP)),
+				Transactions.areReactive(context));
 	}
 
 	@Configuration(proxyBeanMethods = false)

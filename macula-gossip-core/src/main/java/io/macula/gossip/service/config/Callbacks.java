@@ -18,5 +18,5 @@ public record Callbacks(List<GossipPeerSource> peerSources, MessageObserver obse
 		Supplier<Map<String, String>> metadata, Supplier<Map<String, String>> defaultMetadata,
 		UnaryOperator<Map<String, String>> metadataFilter, List<Supplier<List<Consumer<GossipEvent>>>> listeners,
 		List<Supplier<List<Consumer<NodeReadinessEvent>>>> readinessListeners, Runnable awaitListeners,
-		Consumer<GossipSettings> beforeSockets) {
+		Runnable beforeStart, Consumer<GossipSettings> beforeSockets) {
 }

@@ -1,0 +1,323 @@
+package io.macula.gossip.contract.injection;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipHandler;
+import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.beam.ErlangRpc;
+import io.macula.gossip.beam.PhoenixPubSub;
+import io.macula.gossip.cache.ClusterCaches;
+import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.event.ClusterEvent;
+import io.macula.gossip.event.ClusterEventPublisher;
+import io.macula.gossip.event.ReactiveClusterEventPublisher;
+import io.macula.gossip.json.Jackson2MessageConverter;
+import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.service.GossipClusterBuilder;
+import io.micrometer.common.KeyValue;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
+import io.micrometer.core.instrument.config.MeterFilter;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationFilter;
+import io.micrometer.observation.ObservationRegistry;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.serviceregistry.Registration;
+import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
+import org.springframework.context.support.GenericApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that creating a bean of the starter creates no registry or mapper of the
+ * application, and that the starter still uses them from its first message to its last.
+ */
+class InjectionContractTests {
+
+	private static final String[] FEATURES = { "macula.gossip.leader.enabled=true", "macula.gossip.cache.names=*",
+			"macula.gossip.phoenix.pubsub=Shop.PubSub", "spring.cloud.discovery.enabled=true" };
+
+	private final Cluster cluster = Cluster.onLoopback();
+
+	@AfterEach
+	void close() {
+		this.cluster.close();
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { GossipClusterService.class, GossipClusterBuilder.class, GossipMessageConverter.class,
+			ClusterEventPublisher.class, ReactiveClusterEventPublisher.class, ClusterCaches.class, Leadership.class,
+			ErlangRpc.class, PhoenixPubSub.class, DiscoveryClient.class, Registration.class, ServiceRegistry.class })
+	void postProcessorThatNeedsABeanShouldCreateNoRegistryOrMapper(Class<?> type) {
+		assertThat(createdFor(type, Shop.class)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(
+			classes = { GossipClusterService.class, ClusterEventPublisher.class, ErlangRpc.class, PhoenixPubSub.class })
+	void postProcessorThatNeedsABeanShouldNotCreateTheMapperOfTheApplicationsConverter(Class<?> type) {
+		assertThat(createdFor(type, OwnConverter.class)).isEmpty();
+	}
+
+	private List<String> createdFor(Class<?> type, Class<?> application) {
+		List<String> created = new ArrayList<>();
+		ApplicationContext context = this.cluster.start(application, inPostProcessor((beans) -> {
+			beans.getBean(type);
+			Stream.of(beans.getSingletonNames())
+				.filter((name) -> isRegistryOrMapper(beans.getSingleton(name)))
+				.forEach(created::add);
+		}), FEATURES);
+		if (created.isEmpty()) {
+			assertObservationsBecomeMeters(context);
+		}
+		return created;
+	}
+
+	private static boolean isRegistryOrMapper(Object bean) {
+		return bean instanceof ObservationRegistry || bean instanceof MeterRegistry || bean instanceof ObjectMapper
+				|| (bean != null && bean.getClass().getName().equals("tools.jackson.databind.json.JsonMapper"));
+	}
+
+	@Test
+	void postProcessorThatPublishesAndStartsTheNodeShouldLeaveTheRegistryToSpringBoot() {
+		ApplicationContext receiver = this.cluster.start(Shop.class);
+		ApplicationContext context = this.cluster.start(Shop.class, inPostProcessor((beans) -> {
+			beans.getBean(GossipClusterService.class).start();
+			beans.getBean(ClusterEventPublisher.class).publish(new Price("early"));
+		}));
+		assertReceived(receiver, "early");
+		assertObservationsBecomeMeters(context);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void filtersThatUseTheServiceShouldTagTheMeters(boolean lazy) {
+		ApplicationContext context = this.cluster.start(Tagging.class, "spring.main.lazy-initialization=" + lazy);
+		MeterRegistry meters = context.getBean(MeterRegistry.class);
+		context.getBean(ClusterEventPublisher.class).publish(new Price("book"));
+		assertThat(meters.get("macula.gossip.event.publish").timer().getId().getTags())
+			.contains(Tag.of("common", "default"), Tag.of("observed", "default"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void converterThatUsesTheServiceShouldConvertTheEvents(boolean lazy) {
+		ApplicationContext receiver = this.cluster.start(Shop.class);
+		this.cluster.start(Signing.class, "spring.main.lazy-initialization=" + lazy)
+			.getBean(ClusterEventPublisher.class)
+			.publish(new Price("book"));
+		assertReceived(receiver, "book from default");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void serializerThatUsesTheServiceShouldWriteTheEvents(boolean lazy) {
+		ApplicationContext receiver = this.cluster.start(Shop.class);
+		this.cluster.start(Serializers.class, "spring.main.lazy-initialization=" + lazy)
+			.getBean(ClusterEventPublisher.class)
+			.publish(new Price("book"));
+		assertReceived(receiver, "book from default");
+	}
+
+	/**
+	 * The main thread holds the bean factory's lock while it creates a post-processor.
+	 */
+	@Test
+	void afterAnEarlyStartShouldReadAResponseWhileTheMainThreadWaits() {
+		NodeName other = Cluster.service(this.cluster.start(Shop.class)).getNodeName();
+		CompletableFuture<Price> response = new CompletableFuture<>();
+		this.cluster.start(Shop.class, inPostProcessor((beans) -> {
+			GossipClusterService service = beans.getBean(GossipClusterService.class);
+			service.start();
+			Awaitility.await().until(() -> service.getConnected().contains(other));
+			CompletableFuture<Price> call = service.getMessenger().call(other, "price", "book", Price.class);
+			assertThat(call).succeedsWithin(Duration.ofSeconds(20));
+			response.complete(call.join());
+		}));
+		assertThat(response).isCompletedWithValue(new Price("book"));
+	}
+
+	@Test
+	void afterAnEarlyStartShouldObserveAMessageWhileBeansAreCreated() {
+		GossipClusterService other = Cluster.service(this.cluster.start(Shop.class));
+		ApplicationContext context = this.cluster.start(Shop.class, (beans) -> beans.registerBean(Price.class, () -> {
+			GossipClusterService service = beans.getBean(GossipClusterService.class);
+			service.getMessenger().register("early", (message) -> message.body(Price.class));
+			service.start();
+			Awaitility.await().until(() -> other.getConnected().contains(service.getNodeName()));
+			return other.getMessenger().call(service.getNodeName(), "early", new Price("book"), Price.class).join();
+		}));
+		assertThat(context.getBean(Price.class)).isEqualTo(new Price("book"));
+		assertThat(context.getBean(MeterRegistry.class).get("macula.gossip.handle").timer().count()).isOne();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void firstPublishDuringShutdownShouldNeedNoBean(boolean lazy) {
+		ApplicationContext receiver = this.cluster.start(Shop.class);
+		ConfigurableApplicationContext context = this.cluster.start(PublishesAtShutdown.class,
+				"spring.main.lazy-initialization=" + lazy);
+		PublishesAtShutdown last = context.getBean(PublishesAtShutdown.class);
+		context.close();
+		assertReceived(receiver, "stopped");
+		assertThat(last.afterLeaving).failsWithin(Duration.ZERO)
+			.withThrowableThat()
+			.withMessageContaining("has left the cluster");
+	}
+
+	private static Consumer<GenericApplicationContext> inPostProcessor(Consumer<ConfigurableListableBeanFactory> code) {
+		return (context) -> context.registerBean(BeanPostProcessor.class, () -> {
+			code.accept(context.getBeanFactory());
+			return new BeanPostProcessor() {
+			};
+		});
+	}
+
+	private static void assertObservationsBecomeMeters(ApplicationContext context) {
+		Observation.start("requests", context.getBean(ObservationRegistry.class)).stop();
+		assertThat(context.getBean(MeterRegistry.class).find("requests").timer()).as("the observation's meter")
+			.isNotNull();
+	}
+
+	private static void assertReceived(ApplicationContext receiver, String item) {
+		Awaitility.await()
+			.untilAsserted(() -> assertThat(receiver.getBean(Shop.class).prices).containsExactly(new Price(item)));
+	}
+
+	@ClusterEvent("price")
+	record Price(String item) {
+	}
+
+	@EnableAutoConfiguration
+	static class Shop {
+
+		private final List<Price> prices = new CopyOnWriteArrayList<>();
+
+		@EventListener
+		void changed(Price price) {
+			this.prices.add(price);
+		}
+
+		@GossipHandler("price")
+		Price price(String item) {
+			return new Price(item);
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class Tagging {
+
+		@Bean
+		MeterFilter commonTag(GossipClusterService service) {
+			return new MeterFilter() {
+
+				@Override
+				public Meter.Id map(Meter.Id id) {
+					return id.withTag(Tag.of("common", service.getCluster()));
+				}
+
+			};
+		}
+
+		@Bean
+		ObservationFilter observedTag(GossipClusterService service, ClusterEventPublisher events) {
+			return (context) -> context.addLowCardinalityKeyValue(KeyValue.of("observed", service.getCluster()));
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class OwnConverter {
+
+		@Bean
+		ObjectMapper ownMapper() {
+			return new ObjectMapper();
+		}
+
+		@Bean
+		GossipMessageConverter converter(ObjectMapper ownMapper) {
+			return new Jackson2MessageConverter(ownMapper);
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class Signing {
+
+		@Bean
+		GossipMessageConverter converter(GossipClusterService service, ClusterEventPublisher events) {
+			return new Jackson2MessageConverter(null) {
+
+				@Override
+				public byte[] write(Object value) {
+					return super.write(new Price(((Price) value).item() + " from " + service.getCluster()));
+				}
+
+			};
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class PublishesAtShutdown implements SmartLifecycle, DisposableBean {
+
+		private final ClusterEventPublisher events;
+
+		private CompletableFuture<?> afterLeaving;
+
+		private volatile boolean running;
+
+		PublishesAtShutdown(ClusterEventPublisher events) {
+			this.events = events;
+		}
+
+		@Override
+		public void start() {
+			this.running = true;
+		}
+
+		@Override
+		public void stop() {
+			this.running = false;
+			this.events.publish(new Price("stopped"));
+		}
+
+		@Override
+		public boolean isRunning() {
+			return this.running;
+		}
+
+		@Override
+		public void destroy() {
+			this.afterLeaving = this.events.publish(new Price("destroyed"));
+		}
+
+	}
+
+}
