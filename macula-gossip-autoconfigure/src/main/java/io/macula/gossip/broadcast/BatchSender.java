@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.macula.gossip.CallException.Reason;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.support.OwnCalls;
+import io.macula.gossip.support.ProcessDirectory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +69,32 @@ final class BatchSender {
 			report(ex);
 			return CompletableFuture.failedFuture(ex);
 		}
+	}
+
+	/**
+	 * Return whether an empty batch can report a loss after a call has failed. Otherwise
+	 * the next item or link reports it.
+	 */
+	boolean canReport(NodeName node, PackedBatch batch, @Nullable Reason reason) {
+		try {
+			if (reason == null) {
+				return this.cluster.getConnected().contains(node);
+			}
+			return switch (reason) {
+				case NODE_DOWN, NOT_RUNNING, NO_PROCESS -> false;
+				// It would crash the BEAM process again, until its supervisor gives up
+				case PROCESS_ENDED -> !batch.items().isEmpty() || !isBeamNode(node);
+				default -> true;
+			};
+		}
+		catch (Throwable ex) {
+			report(ex);
+			return true;
+		}
+	}
+
+	private boolean isBeamNode(NodeName node) {
+		return this.cluster.getMessenger() instanceof ProcessDirectory directory && directory.isBeamNode(node);
 	}
 
 	int clusterSize() {

@@ -100,7 +100,7 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 		this.joining = new Joining(cluster, this.destinations, this.timer, () -> this.statistics.warn("unjoined", "",
 				"This node's %s reached no other node, because none of its peers has responded. Check macula.gossip.peers. If this node may run alone, list it there too."
 					.formatted(policy.items())));
-		this.callbacks = new CallbackQueue(channel, this.timer, (callback) -> OwnCalls.runInReserve(cluster, callback),
+		this.callbacks = new CallbackQueue(channel, this.timer, (callback) -> OwnCalls.runCallback(cluster, callback),
 				this.statistics);
 		this.trust = new SenderTrust(cluster);
 		this.thread = this.threads.pool("gossip-broadcast-" + channel.label() + "-", 1, Integer.MAX_VALUE);

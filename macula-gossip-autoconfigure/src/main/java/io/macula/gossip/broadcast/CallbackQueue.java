@@ -28,10 +28,9 @@ final class CallbackQueue implements Executor {
 	private final ChannelTimer timer;
 
 	/**
-	 * Takes the work if no thread can start. The calling thread must not, because it may
-	 * be the one that delivers all of the starter's responses.
+	 * Does the work if no thread can start.
 	 */
-	private final Executor reserve;
+	private final Executor fallback;
 
 	private final Statistics statistics;
 
@@ -41,10 +40,10 @@ final class CallbackQueue implements Executor {
 
 	private boolean watched;
 
-	CallbackQueue(Channel channel, ChannelTimer timer, Executor reserve, Statistics statistics) {
+	CallbackQueue(Channel channel, ChannelTimer timer, Executor fallback, Statistics statistics) {
 		this.pool = this.threads.elastic("gossip-broadcast-" + channel.label() + "-callback-");
 		this.timer = timer;
-		this.reserve = reserve;
+		this.fallback = fallback;
 		this.statistics = statistics;
 	}
 
@@ -64,7 +63,7 @@ final class CallbackQueue implements Executor {
 		}
 	}
 
-	private void watch() {
+	private synchronized void watch() {
 		if (!this.watched) {
 			this.timer.scheduleOrKeep(this::addWorkers, MAX_WAIT_NANOS);
 			this.watched = true;
@@ -107,21 +106,10 @@ final class CallbackQueue implements Executor {
 			work();
 		}
 		catch (Error ex) {
-			if (!giveUpWorker()) {
-				this.reserve.execute(this::work);
-			}
+			// The fallback can be blocked
+			watch();
+			this.fallback.execute(this::work);
 		}
-	}
-
-	/**
-	 * Give up a worker that has no thread, unless it is the only one. The watch adds
-	 * workers again while tasks wait.
-	 */
-	private synchronized boolean giveUpWorker() {
-		watch();
-		boolean spare = this.workers > 1;
-		this.workers -= spare ? 1 : 0;
-		return spare;
 	}
 
 	private void work() {

@@ -4,9 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -32,14 +30,9 @@ final class Outbox {
 	static final long MIN_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
 	/**
-	 * The delay doubles up to this, because each attempt can crash a BEAM receiver.
+	 * The delay doubles up to this, because an overload can last.
 	 */
 	static final long MAX_RETRY_NANOS = 16 * MIN_RETRY_NANOS;
-
-	/**
-	 * The failures that leave nobody to report to. The next item or link reports the gap.
-	 */
-	private static final Set<Reason> NO_RECEIVER = Set.of(Reason.NODE_DOWN, Reason.NOT_RUNNING, Reason.NO_PROCESS);
 
 	private final NodeName node;
 
@@ -85,6 +78,11 @@ final class Outbox {
 	 */
 	private @Nullable Long wakeUpAt;
 
+	/**
+	 * Whether the last call on this link has failed.
+	 */
+	private boolean failing;
+
 	private boolean retryScheduled;
 
 	private long retryDelay = MIN_RETRY_NANOS;
@@ -116,6 +114,7 @@ final class Outbox {
 	 */
 	synchronized void connected(long missed) {
 		this.last += missed;
+		this.failing = false;
 		this.kind = ReceiverKind.UNKNOWN;
 	}
 
@@ -175,7 +174,7 @@ final class Outbox {
 				confirmed(batch.last(), Confirmation.read(response, batch));
 			}
 			else {
-				failed(failure);
+				failed(batch, failure);
 			}
 		}));
 	}
@@ -256,6 +255,7 @@ final class Outbox {
 		List<Sent> ended = new ArrayList<>();
 		synchronized (this) {
 			this.window.confirmed();
+			this.failing = false;
 			this.retryDelay = MIN_RETRY_NANOS;
 			this.confirmed = upTo;
 			this.kind = confirmation.kind();
@@ -268,10 +268,11 @@ final class Outbox {
 		ended.forEach((item) -> item.receipt().record(this.node, confirmation.received().contains(item.sequence())));
 	}
 
-	private void failed(Throwable failure) {
+	private void failed(PackedBatch batch, Throwable failure) {
 		List<Receipt> ended = new ArrayList<>();
 		synchronized (this) {
 			this.window.failed();
+			this.failing = true;
 			this.covered = this.confirmed;
 			this.kind = ReceiverKind.UNKNOWN;
 			this.unconfirmed.forEach((item) -> ended.add(item.receipt()));
@@ -281,16 +282,25 @@ final class Outbox {
 			this.queuedBytes = 0;
 			notifyAll();
 		}
-		Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : failure;
-		Reason reason = (cause instanceof CallException call) ? call.getReason() : null;
+		Reason reason = reasonOf(failure);
 		if (reason == Reason.TIMED_OUT) {
 			send();
 		}
-		else if (reason == null || !NO_RECEIVER.contains(reason)) {
+		else if (this.sender.canReport(this.node, batch, reason)) {
 			// The failure would repeat at once
 			retryLater();
 		}
 		ended.forEach((receipt) -> receipt.record(this.node, false));
+	}
+
+	/**
+	 * An application's own messenger may wrap the exception.
+	 */
+	private static @Nullable Reason reasonOf(@Nullable Throwable failure) {
+		if (failure instanceof CallException call) {
+			return call.getReason();
+		}
+		return (failure != null) ? reasonOf(failure.getCause()) : null;
 	}
 
 	/**
@@ -316,7 +326,7 @@ final class Outbox {
 	}
 
 	/**
-	 * Wait until every item has an outcome.
+	 * Wait until every item has an outcome, but not for the report of a failure.
 	 * @return whether that happened in time
 	 */
 	synchronized boolean awaitEmpty(long deadline) throws InterruptedException {
@@ -327,7 +337,7 @@ final class Outbox {
 	}
 
 	private boolean isEmpty() {
-		return !this.window.isCalling() && this.unconfirmed.isEmpty() && this.queue.isEmpty();
+		return (this.failing || !this.window.isCalling()) && this.unconfirmed.isEmpty() && this.queue.isEmpty();
 	}
 
 	private record Waiting(long sequence, PackedItem item, Receipt receipt) {

@@ -3,6 +3,7 @@ package io.macula.gossip.broadcast;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.EnumSource.Mode;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
@@ -150,13 +152,38 @@ class OutboxTests {
 	}
 
 	@Test
+	void reportThatCrashesABeamReceiverShouldNotBeRepeated() {
+		this.channel.beam = true;
+		this.channel.publish(1);
+		assertRetriedAfter(Outbox.MIN_RETRY_NANOS);
+		this.channel.loseOne(CallException.Reason.PROCESS_ENDED);
+		assertThat(this.channel.timerEntries()).isZero();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void otherExceptionShouldBeRetriedOnlyWhileTheNodeIsConnected(boolean connected) {
+		given(this.channel.cluster.getConnected()).willReturn(connected ? Set.of(SimulatedChannel.NODE) : Set.of());
+		this.channel.publish(1);
+		this.channel.network.remove().response().completeExceptionally(new IllegalStateException("decorated"));
+		assertThat(this.channel.timerEntries()).isEqualTo(connected ? 1 : 0);
+	}
+
+	@Test
+	void stopShouldNotWaitForAReport() throws Exception {
+		this.channel.publish(1);
+		assertThat(this.channel.outbox.awaitEmpty(System.nanoTime())).isFalse();
+		assertRetriedAfter(Outbox.MIN_RETRY_NANOS);
+		assertThat(this.channel.outbox.awaitEmpty(System.nanoTime())).isTrue();
+	}
+
+	@Test
 	void manyFailedItemsShouldShareOneTimerEntry() throws Exception {
 		for (int i = 0; i < 100; i++) {
 			this.channel.publish(1);
 			this.channel.loseOne(CallException.Reason.QUEUE_FULL);
 		}
 		assertThat(this.channel.timerEntries()).isOne();
-		assertThat(this.channel.outbox.awaitEmpty(System.nanoTime())).as("a stop need not wait").isTrue();
 		this.channel.settle();
 		assertThat(this.channel.missed).isEqualTo(100);
 	}

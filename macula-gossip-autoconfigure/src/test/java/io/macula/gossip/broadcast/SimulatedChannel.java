@@ -19,11 +19,14 @@ import io.macula.gossip.GossipStatus;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.support.ListenerWatch;
+import io.macula.gossip.support.ProcessDirectory;
+import io.macula.gossip.support.ServiceInternals;
 
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.withSettings;
 
 /**
  * Connects an {@link Outbox} to an {@link Inbox}. The test controls the network and the
@@ -43,6 +46,8 @@ final class SimulatedChannel implements Receiver {
 
 	boolean refusing;
 
+	boolean beam;
+
 	GossipMessageHandler handler;
 
 	private final PriorityQueue<Timeout> timeouts = new PriorityQueue<>(Comparator.comparingLong(Timeout::at));
@@ -58,10 +63,13 @@ final class SimulatedChannel implements Receiver {
 	private int published;
 
 	SimulatedChannel(int nodes) {
-		GossipMessenger messenger = mock(GossipMessenger.class);
+		GossipMessenger messenger = mock(GossipMessenger.class, withSettings().extraInterfaces(ProcessDirectory.class));
+		ProcessDirectory directory = (ProcessDirectory) messenger;
+		given(directory.isBeamNode(NODE)).willAnswer((query) -> this.beam);
+		given(directory.internals()).willReturn(mock(ServiceInternals.class));
 		given(messenger.send(any(), any(), any()))
 			.willAnswer((send) -> this.network.add(new InTransit(send.getArgument(2), null)));
-		given(messenger.call(any(), any(), any(), eq(Term.class), any())).willAnswer((call) -> {
+		given(directory.callOwn(any(), any(), any(), eq(Term.class), any())).willAnswer((call) -> {
 			this.network.add(new InTransit(call.getArgument(2), new CompletableFuture<>()));
 			return this.network.getLast().response();
 		});

@@ -170,10 +170,11 @@ public interface LinkLayer extends AutoCloseable {
 	}
 
 	/**
-	 * Run a callback of the application for which no thread can start.
+	 * Run a callback of the application for which no thread can start, on this thread if
+	 * that holds up no response to {@link #callOwn}.
 	 * @param callback the callback, which may block
 	 */
-	default void runInReserve(Runnable callback) {
+	default void runCallback(Runnable callback) {
 		callback.run();
 	}
 

@@ -36,9 +36,9 @@ public final class OwnCalls {
 	 * Run a callback of the application for which no thread can start, without holding up
 	 * the responses to these calls.
 	 */
-	public static void runInReserve(GossipClusterService cluster, Runnable callback) {
+	public static void runCallback(GossipClusterService cluster, Runnable callback) {
 		if (cluster.getMessenger() instanceof ProcessDirectory built) {
-			built.runInReserve(callback);
+			built.runCallback(callback);
 		}
 		else {
 			callback.run();

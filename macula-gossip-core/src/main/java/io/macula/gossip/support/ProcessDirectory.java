@@ -40,9 +40,9 @@ public interface ProcessDirectory {
 			Duration timeout);
 
 	/**
-	 * Run a callback for {@link OwnCalls#runInReserve}.
+	 * Run a callback for {@link OwnCalls#runCallback}.
 	 */
-	void runInReserve(Runnable callback);
+	void runCallback(Runnable callback);
 
 	/**
 	 * Return the internals of the service that this messenger belongs to.

@@ -342,8 +342,8 @@ public final class DistributionNode implements LinkLayer {
 	}
 
 	@Override
-	public void runInReserve(Runnable callback) {
-		this.callbacks.runInReserve(callback);
+	public void runCallback(Runnable callback) {
+		this.callbacks.runCallback(callback);
 	}
 
 	/**

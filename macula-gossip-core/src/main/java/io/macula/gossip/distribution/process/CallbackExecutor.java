@@ -6,6 +6,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the application's callbacks on call responses. A callback may block, even on the
@@ -26,6 +27,8 @@ public final class CallbackExecutor {
 	 * the application.
 	 */
 	private final ThreadPoolExecutor ownReserve;
+
+	private volatile @Nullable Thread ownReserveThread;
 
 	/**
 	 * Create an executor without starting any thread.
@@ -66,15 +69,20 @@ public final class CallbackExecutor {
 	 * @param task the task
 	 */
 	void runOwn(Runnable task) {
-		run(task, task, this.ownReserve);
+		run(task, () -> {
+			this.ownReserveThread = Thread.currentThread();
+			task.run();
+		}, this.ownReserve);
 	}
 
 	/**
-	 * Run a callback of the application on the reserve thread.
+	 * Run a callback of the application on this thread, unless that is the reserve for
+	 * the starter's own responses. The other reserve is the last resort, because the
+	 * callback may wait for a call that needs it.
 	 * @param task the callback
 	 */
-	public void runInReserve(Runnable task) {
-		runIn(this.reserve, task);
+	public void runCallback(Runnable task) {
+		runIn((Thread.currentThread() == this.ownReserveThread) ? this.reserve : Runnable::run, task);
 	}
 
 	private void run(Runnable task, Runnable fallback, Executor reserve) {

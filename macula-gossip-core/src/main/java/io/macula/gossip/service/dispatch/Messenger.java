@@ -138,10 +138,10 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 	}
 
 	@Override
-	public void runInReserve(Runnable callback) {
+	public void runCallback(Runnable callback) {
 		LinkLayer links = this.links;
 		if (links != null) {
-			links.runInReserve(callback);
+			links.runCallback(callback);
 		}
 		else {
 			callback.run();

@@ -59,11 +59,20 @@ class CallbackExecutorTests {
 		this.threads.start();
 		this.exhausted.set(true);
 		CountDownLatch release = new CountDownLatch(1);
-		this.threads.runInReserve(() -> await(release));
+		this.threads.runOwn(() -> this.threads.runCallback(() -> await(release)));
 		CompletableFuture<Thread> ran = new CompletableFuture<>();
 		this.threads.runOwn(() -> ran.complete(Thread.currentThread()));
 		assertThat(ran.get(10, TimeUnit.SECONDS)).isNotSameAs(Thread.currentThread());
 		release.countDown();
+		this.threads.close();
+	}
+
+	@Test
+	void callbackOnAnOrdinaryThreadShouldLeaveTheReserveFree() throws Exception {
+		this.threads.start();
+		CompletableFuture<Thread> ran = new CompletableFuture<>();
+		this.threads.runCallback(() -> ran.complete(Thread.currentThread()));
+		assertThat(ran).isCompletedWithValue(Thread.currentThread());
 		this.threads.close();
 	}
 
