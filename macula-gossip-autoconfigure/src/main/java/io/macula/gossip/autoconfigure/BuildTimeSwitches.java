@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import javax.lang.model.element.Modifier;
 
 import io.macula.gossip.Internal;
+import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.leader.job.LeaderOnlyPostProcessor;
 import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.Standalone;

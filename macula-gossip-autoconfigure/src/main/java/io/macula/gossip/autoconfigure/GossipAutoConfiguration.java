@@ -14,7 +14,21 @@ import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.autoconfigure.binding.PropertyChecks;
 import io.macula.gossip.autoconfigure.binding.RefreshCheck;
 import io.macula.gossip.autoconfigure.binding.TestEnvironment;
+import io.macula.gossip.autoconfigure.check.NoWebServerAdvice;
+import io.macula.gossip.autoconfigure.check.PreferredNetworkCheck;
+import io.macula.gossip.autoconfigure.check.StandaloneCheck;
+import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
+import io.macula.gossip.autoconfigure.condition.OnGossipEnabled;
 import io.macula.gossip.autoconfigure.handler.GossipHandlers;
+import io.macula.gossip.autoconfigure.lifecycle.ContextTree;
+import io.macula.gossip.autoconfigure.lifecycle.DirectDelivery;
+import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
+import io.macula.gossip.autoconfigure.lifecycle.LeaveLast;
+import io.macula.gossip.autoconfigure.lifecycle.ReadinessListener;
+import io.macula.gossip.autoconfigure.metadata.ApplicationName;
+import io.macula.gossip.autoconfigure.metadata.ConfiguredMetadata;
+import io.macula.gossip.autoconfigure.metadata.ServerMetadata;
+import io.macula.gossip.autoconfigure.metadata.WebServerMetadata;
 import io.macula.gossip.cloud.Rotation;
 import io.macula.gossip.concurrent.IsolatedThreads;
 import io.macula.gossip.message.MessageObserver;
@@ -220,13 +234,15 @@ public final class GossipAutoConfiguration {
 
 	@Bean
 	WebServerMetadata gossipWebServerMetadata(ApplicationContext context, GossipProperties properties) {
-		return new WebServerMetadata(context, properties.getDiscovery(), properties.getAdvertisedHost());
+		return new WebServerMetadata(context, properties.getDiscovery().getHost(), properties.getDiscovery().getPort(),
+				properties.getAdvertisedHost());
 	}
 
 	@Bean
 	ReadinessListener gossipReadinessListener(ApplicationContext context, WebServerMetadata web,
 			GossipProperties properties) {
-		return new ReadinessListener(context, web, properties.getDrain());
+		return new ReadinessListener(context, web, properties.getDrain().getTimeout(),
+				properties.getDrain().getDelay());
 	}
 
 	@Bean

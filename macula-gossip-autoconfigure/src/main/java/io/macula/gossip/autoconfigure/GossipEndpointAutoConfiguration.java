@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.GossipEndpoint;
 import io.macula.gossip.actuate.GossipTargetsEndpoint;
+import io.macula.gossip.autoconfigure.condition.ConditionalOnWebEndpoint;
 import io.macula.gossip.cache.BroadcastCaches;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.support.WarningSource;

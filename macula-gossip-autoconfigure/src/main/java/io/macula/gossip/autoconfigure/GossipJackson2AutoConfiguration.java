@@ -2,6 +2,8 @@ package io.macula.gossip.autoconfigure;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.autoconfigure.condition.OnGossipEnabled;
+import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
 import io.macula.gossip.json.Jackson2MessageConverter;
 import org.jspecify.annotations.Nullable;
 

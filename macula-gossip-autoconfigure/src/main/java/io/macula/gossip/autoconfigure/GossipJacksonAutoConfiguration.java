@@ -1,6 +1,8 @@
 package io.macula.gossip.autoconfigure;
 
 import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.autoconfigure.condition.OnGossipEnabled;
+import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
 import io.macula.gossip.json.JacksonMessageConverter;
 import tools.jackson.databind.json.JsonMapper;
 

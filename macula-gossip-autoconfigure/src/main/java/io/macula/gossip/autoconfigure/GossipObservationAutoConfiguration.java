@@ -1,6 +1,8 @@
 package io.macula.gossip.autoconfigure;
 
 import io.macula.gossip.actuate.MessageObservations;
+import io.macula.gossip.autoconfigure.condition.OnGossipEnabled;
+import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
 import io.macula.gossip.message.MessageObserver;
 import io.micrometer.observation.ObservationRegistry;
 

@@ -21,6 +21,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.ListenOn;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.Protocol;
+import io.macula.gossip.autoconfigure.lifecycle.ReadinessListener;
 import io.macula.gossip.distribution.handshake.Cookie;
 import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;

@@ -4,12 +4,12 @@ import java.util.Objects;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.BroadcastMetrics;
-import io.macula.gossip.autoconfigure.ConditionalOnFeature;
-import io.macula.gossip.autoconfigure.ConditionalOnStandaloneWithout;
-import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
-import io.macula.gossip.autoconfigure.LateBeans;
+import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
+import io.macula.gossip.autoconfigure.condition.ConditionalOnStandaloneWithout;
+import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
+import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
 import io.macula.gossip.beam.ErlangRpc;
 import io.macula.gossip.beam.GossipErlangRpc;
 import io.macula.gossip.beam.GossipPhoenixPubSub;

@@ -5,7 +5,7 @@ import java.io.IOException;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
-import io.macula.gossip.autoconfigure.LateBeans;
+import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Channel;
 import io.macula.gossip.broadcast.ChannelPolicy;

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Objects;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.autoconfigure.ApplicationName;
-import io.macula.gossip.autoconfigure.ConditionalOnFeature;
-import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
+import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
+import io.macula.gossip.autoconfigure.metadata.ApplicationName;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Channel;
 import io.macula.gossip.broadcast.Transactions;

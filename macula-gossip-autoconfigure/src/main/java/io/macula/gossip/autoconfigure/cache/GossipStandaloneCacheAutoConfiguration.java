@@ -1,9 +1,9 @@
 package io.macula.gossip.autoconfigure.cache;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.autoconfigure.ConditionalOnStandaloneWithout;
-import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.autoconfigure.condition.ConditionalOnStandaloneWithout;
+import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.cache.StandaloneCaches;
 

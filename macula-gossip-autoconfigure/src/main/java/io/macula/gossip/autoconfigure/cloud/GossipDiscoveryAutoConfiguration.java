@@ -3,12 +3,12 @@ package io.macula.gossip.autoconfigure.cloud;
 import java.util.Optional;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.autoconfigure.ApplicationName;
-import io.macula.gossip.autoconfigure.ConditionalOnFeature;
-import io.macula.gossip.autoconfigure.EarlyStart;
-import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
+import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
+import io.macula.gossip.autoconfigure.lifecycle.EarlyStart;
+import io.macula.gossip.autoconfigure.metadata.ApplicationName;
 import io.macula.gossip.cloud.DiscoveryEventPublisher;
 import io.macula.gossip.cloud.GossipDiscoveryClient;
 import io.macula.gossip.cloud.GossipLoadBalancerCacheManager;

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.Objects;
 
 import io.macula.gossip.GossipConfigurationException;
-import io.macula.gossip.autoconfigure.ConditionalOnFeature;
-import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
+import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.cloud.HealthGroups;
 import io.macula.gossip.cloud.Rotation;
 

@@ -2,7 +2,7 @@ package io.macula.gossip.autoconfigure.cloud;
 
 import java.util.List;
 
-import io.macula.gossip.autoconfigure.ApplicationName;
+import io.macula.gossip.autoconfigure.metadata.ApplicationName;
 import io.macula.gossip.cloud.ServiceNames;
 import io.macula.gossip.support.OptionalClass;
 import org.apache.commons.logging.Log;

@@ -2,8 +2,8 @@ package io.macula.gossip.autoconfigure.dashboard;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.GossipDashboardEndpoint;
-import io.macula.gossip.autoconfigure.ConditionalOnWebEndpoint;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.autoconfigure.condition.ConditionalOnWebEndpoint;
 import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
 

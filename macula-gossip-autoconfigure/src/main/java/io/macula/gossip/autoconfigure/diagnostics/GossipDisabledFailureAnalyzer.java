@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.binding.TestEnvironment;
+import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.support.Standalone;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.macula.gossip.autoconfigure.event;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.autoconfigure.ApplicationName;
-import io.macula.gossip.autoconfigure.ContextTree;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
-import io.macula.gossip.autoconfigure.LateBeans;
+import io.macula.gossip.autoconfigure.lifecycle.ContextTree;
+import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
+import io.macula.gossip.autoconfigure.metadata.ApplicationName;
 import io.macula.gossip.autoconfigure.scan.ApplicationMethods;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Channel;

@@ -5,9 +5,9 @@ import java.util.function.Supplier;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.NameResolver;
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.autoconfigure.EarlyStart;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.lifecycle.EarlyStart;
 import io.macula.gossip.grpc.GossipNameResolverProvider;
 
 import org.springframework.beans.factory.BeanFactory;

@@ -6,7 +6,7 @@ import java.util.Map;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.autoconfigure.GossipProperties;
-import io.macula.gossip.autoconfigure.ServerMetadata;
+import io.macula.gossip.autoconfigure.metadata.ServerMetadata;
 import io.macula.gossip.net.IpLiteral;
 import org.jspecify.annotations.Nullable;
 

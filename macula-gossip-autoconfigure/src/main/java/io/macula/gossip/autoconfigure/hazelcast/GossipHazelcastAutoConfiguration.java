@@ -7,11 +7,11 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
-import io.macula.gossip.autoconfigure.ConditionalOnFeature;
-import io.macula.gossip.autoconfigure.EarlyStart;
-import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
+import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
+import io.macula.gossip.autoconfigure.lifecycle.EarlyStart;
 import io.macula.gossip.hazelcast.HazelcastJoin;
 import io.macula.gossip.support.Standalone;
 

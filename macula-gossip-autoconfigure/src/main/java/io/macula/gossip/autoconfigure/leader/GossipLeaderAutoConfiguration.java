@@ -7,12 +7,12 @@ import java.util.Objects;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
-import io.macula.gossip.autoconfigure.ApplicationName;
-import io.macula.gossip.autoconfigure.ConditionalOnFeature;
-import io.macula.gossip.autoconfigure.ContextTree;
-import io.macula.gossip.autoconfigure.FeatureSwitch;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
+import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
+import io.macula.gossip.autoconfigure.lifecycle.ContextTree;
+import io.macula.gossip.autoconfigure.metadata.ApplicationName;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.election.ElectionSettings;

@@ -1,9 +1,10 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.check;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
+import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Loopback;
 import org.junit.jupiter.api.Tag;

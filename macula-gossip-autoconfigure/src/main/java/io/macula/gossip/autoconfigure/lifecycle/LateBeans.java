@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.lifecycle;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.lifecycle;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadPoolExecutor;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.Internal;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.concurrent.Teardown;
 import io.macula.gossip.leader.election.LeaderShutdown;
@@ -32,7 +33,8 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
  * stopped, so that their last evictions and events are still sent. Used by the thread
  * that closes the context.
  */
-class LeaveLast implements SmartLifecycle, SmartApplicationListener {
+@Internal
+public class LeaveLast implements SmartLifecycle, SmartApplicationListener {
 
 	private static final String AFTER_EXECUTORS = "gossipLeaveAfterExecutors";
 
@@ -45,7 +47,7 @@ class LeaveLast implements SmartLifecycle, SmartApplicationListener {
 	 */
 	private final List<Runnable> stops = new CopyOnWriteArrayList<>();
 
-	LeaveLast(ApplicationContext context, ConfigurableListableBeanFactory beans) {
+	public LeaveLast(ApplicationContext context, ConfigurableListableBeanFactory beans) {
 		this.context = context;
 		this.beans = beans;
 	}

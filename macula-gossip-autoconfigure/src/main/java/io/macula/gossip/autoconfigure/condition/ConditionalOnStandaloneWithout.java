@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.condition;
 
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;

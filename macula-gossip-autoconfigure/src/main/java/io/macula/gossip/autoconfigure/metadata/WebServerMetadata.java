@@ -1,10 +1,11 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.metadata;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.Internal;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.net.ServiceAddresses;
 import io.macula.gossip.support.Advisory;
@@ -18,7 +19,8 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * Describes the running web server as {@link ServiceMetadata}. A node that starts before
  * the servers publishes their ports if those are fixed.
  */
-final class WebServerMetadata implements ApplicationListener<ContextRefreshedEvent> {
+@Internal
+public final class WebServerMetadata implements ApplicationListener<ContextRefreshedEvent> {
 
 	private final WebServers servers;
 
@@ -29,16 +31,16 @@ final class WebServerMetadata implements ApplicationListener<ContextRefreshedEve
 
 	private final @Nullable Integer port;
 
-	WebServerMetadata(ApplicationContext context, GossipProperties.Discovery properties,
+	public WebServerMetadata(ApplicationContext context, @Nullable String host, @Nullable Integer port,
 			@Nullable String advertisedHost) {
 		this.servers = new WebServers(context);
 		this.settings = new AtomicReference<>(new ServerSettings(context));
-		this.host = (properties.getHost() != null) ? properties.getHost() : advertisedHost;
-		this.port = properties.getPort();
-		if (properties.getHost() != null && !ServiceAddresses.isHost(properties.getHost())) {
+		this.host = (host != null) ? host : advertisedHost;
+		this.port = port;
+		if (host != null && !ServiceAddresses.isHost(host)) {
 			throw new GossipConfigurationException("discovery.host",
 					"'%s' is not a host name or IP address.".formatted(this.host),
-					properties.getHost().contains("_")
+					host.contains("_")
 							? "Use the host's IP address, or a name without an underscore, such as a Docker network alias."
 							: "Use only the host, without scheme, port or path.");
 		}
@@ -70,11 +72,11 @@ final class WebServerMetadata implements ApplicationListener<ContextRefreshedEve
 		return false;
 	}
 
-	WebServers servers() {
+	public WebServers servers() {
 		return this.servers;
 	}
 
-	Map<String, String> get() {
+	public Map<String, String> get() {
 		ApplicationContext published = this.servers.published();
 		if (published == null) {
 			return Map.of();
@@ -118,7 +120,7 @@ final class WebServerMetadata implements ApplicationListener<ContextRefreshedEve
 	/**
 	 * Return whether the application is a WAR in a stand-alone servlet container.
 	 */
-	static boolean isInContainer(ApplicationContext context) {
+	public static boolean isInContainer(ApplicationContext context) {
 		return context.containsBean("servletContext") && !WebServers.isEmbedded(context)
 				&& !context.getEnvironment().containsProperty("local.server.port");
 	}

@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.condition;
 
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -16,7 +16,7 @@ import org.springframework.util.StringUtils;
 
 /**
  * The properties that decide which beans exist. AOT processing fixes them at build time,
- * and {@link BuildTimeSwitches} compares them at run time. The starter's own are read as
+ * and {@code BuildTimeSwitches} compares them at run time. The starter's own are read as
  * they are bound, so that {@code yes} or a trailing space does not turn a feature off.
  */
 @Internal
@@ -79,14 +79,14 @@ public enum FeatureSwitch {
 		return this.rule.test(TestEnvironment.binder(environment), this.setting);
 	}
 
-	String setting() {
+	public String setting() {
 		return this.setting;
 	}
 
 	/**
 	 * Return whether the feature can be turned off although its beans exist.
 	 */
-	boolean turnsOffAtRunTime() {
+	public boolean turnsOffAtRunTime() {
 		return this == ENDPOINT || this == TARGETS || this == DASHBOARD;
 	}
 

@@ -1,9 +1,10 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.metadata;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.Internal;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationContext;
@@ -13,7 +14,8 @@ import org.springframework.context.ConfigurableApplicationContext;
  * Tracks the contexts that run a web server: the one that owns the node, or its children.
  * The first that has started is published. Thread-safe.
  */
-final class WebServers {
+@Internal
+public final class WebServers {
 
 	private final ApplicationContext owner;
 
@@ -61,7 +63,7 @@ final class WebServers {
 	 * @return whether the source is a web child context, and the server of another
 	 * accepts traffic
 	 */
-	boolean update(Object source, boolean accepting) {
+	public boolean update(Object source, boolean accepting) {
 		boolean another = source != this.owner && source instanceof ApplicationContext context && isEmbedded(context)
 				&& this.running.stream()
 					.anyMatch((server) -> isActive(server) && !this.withdrawn.contains(server)
@@ -75,7 +77,7 @@ final class WebServers {
 		return another;
 	}
 
-	boolean isPublished(ApplicationContext context) {
+	public boolean isPublished(ApplicationContext context) {
 		return context == this.published;
 	}
 

@@ -1,8 +1,10 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.check;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.Internal;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.autoconfigure.binding.TestEnvironment;
+import io.macula.gossip.autoconfigure.metadata.WebServerMetadata;
 import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
@@ -18,13 +20,14 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * exits, because this library uses daemon threads so that a batch job can end. In a
  * servlet container, the application's port is not known.
  */
-class NoWebServerAdvice implements ApplicationListener<ApplicationReadyEvent> {
+@Internal
+public class NoWebServerAdvice implements ApplicationListener<ApplicationReadyEvent> {
 
 	private static final Log logger = LogFactory.getLog(NoWebServerAdvice.class);
 
 	private final ObjectProvider<GossipClusterService> services;
 
-	NoWebServerAdvice(ObjectProvider<GossipClusterService> services) {
+	public NoWebServerAdvice(ObjectProvider<GossipClusterService> services) {
 		this.services = services;
 	}
 

@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.metadata;
 
 import java.net.InetAddress;
 import java.util.Map;

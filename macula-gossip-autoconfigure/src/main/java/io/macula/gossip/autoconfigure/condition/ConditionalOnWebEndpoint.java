@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.condition;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.lifecycle;
 
 import java.lang.reflect.Method;
 import java.util.Collection;
@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import io.macula.gossip.Internal;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.ExecutableMode;
@@ -27,7 +28,8 @@ import org.springframework.util.ReflectionUtils;
  * executor. Spring has no public way to do that, so this uses two protected methods. If
  * they are missing or closed, the multicaster publishes in its ordinary way.
  */
-final class DirectDelivery {
+@Internal
+public final class DirectDelivery {
 
 	private static final @Nullable Method LISTENERS = method(AbstractApplicationEventMulticaster.class,
 			"getApplicationListeners", ApplicationEvent.class, ResolvableType.class);
@@ -74,7 +76,7 @@ final class DirectDelivery {
 
 	}
 
-	static class Hints implements RuntimeHintsRegistrar {
+	public static class Hints implements RuntimeHintsRegistrar {
 
 		@Override
 		public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {

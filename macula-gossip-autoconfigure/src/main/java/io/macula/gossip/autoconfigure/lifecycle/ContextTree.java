@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.lifecycle;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +66,8 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 
 	private final AtomicBoolean skipReported = new AtomicBoolean();
 
-	ContextTree(ApplicationContext context, ListableBeanFactory beans, ObjectProvider<GossipListener> listeners) {
+	public ContextTree(ApplicationContext context, ListableBeanFactory beans,
+			ObjectProvider<GossipListener> listeners) {
 		this.context = context;
 		this.beans = beans;
 		this.listeners = listeners;
@@ -116,11 +117,11 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 	/**
 	 * Wait while events are held back.
 	 */
-	void awaitListeners() {
+	public void awaitListeners() {
 		this.delivery.join();
 	}
 
-	void publish(Object event) {
+	public void publish(Object event) {
 		try {
 			if (this.delivery.join()) {
 				publishNow(event);
@@ -211,7 +212,7 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 	/**
 	 * Return the listeners of the context and its parents, then those of its descendants.
 	 */
-	List<GossipListener> listeners() {
+	public List<GossipListener> listeners() {
 		List<GossipListener> found = new ArrayList<>();
 		if (!this.delivery.join()) {
 			return found;

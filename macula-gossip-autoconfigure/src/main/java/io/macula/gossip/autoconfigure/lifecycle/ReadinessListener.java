@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.lifecycle;
 
 import java.time.Duration;
 import java.util.Collection;
@@ -6,6 +6,10 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.Internal;
+import io.macula.gossip.autoconfigure.metadata.ServerMetadata;
+import io.macula.gossip.autoconfigure.metadata.WebServerMetadata;
+import io.macula.gossip.autoconfigure.metadata.WebServers;
 import io.macula.gossip.leader.election.GossipLeadership;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -21,7 +25,8 @@ import org.springframework.core.Ordered;
  * begins. It runs before other listeners, so that executors still accept the requests
  * that arrive meanwhile.
  */
-class ReadinessListener implements SmartApplicationListener {
+@Internal
+public class ReadinessListener implements SmartApplicationListener {
 
 	private final ApplicationContext context;
 
@@ -37,11 +42,11 @@ class ReadinessListener implements SmartApplicationListener {
 
 	private volatile boolean closing;
 
-	ReadinessListener(ApplicationContext context, WebServerMetadata web, GossipProperties.Drain properties) {
+	public ReadinessListener(ApplicationContext context, WebServerMetadata web, Duration timeout, Duration delay) {
 		this.servers = web.servers();
 		this.context = context;
-		this.timeout = check("timeout", properties.getTimeout());
-		this.delay = check("delay", properties.getDelay());
+		this.timeout = check("timeout", timeout);
+		this.delay = check("delay", delay);
 	}
 
 	private static Duration check(String name, Duration value) {
@@ -52,7 +57,7 @@ class ReadinessListener implements SmartApplicationListener {
 		return value;
 	}
 
-	boolean isReady() {
+	public boolean isReady() {
 		return this.ready;
 	}
 

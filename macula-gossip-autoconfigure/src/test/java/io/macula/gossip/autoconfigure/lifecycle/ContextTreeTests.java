@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.lifecycle;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -9,6 +9,7 @@ import io.macula.gossip.GossipListener;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
+import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;

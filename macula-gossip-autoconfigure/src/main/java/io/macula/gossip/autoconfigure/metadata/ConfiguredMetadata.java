@@ -1,9 +1,10 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.metadata;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.Internal;
 import io.macula.gossip.support.OptionalClass;
 
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -16,18 +17,19 @@ import org.springframework.context.event.SmartApplicationListener;
  * The values of {@code macula.gossip.metadata.*}, which are published again when Spring
  * Cloud refreshes the environment.
  */
-class ConfiguredMetadata implements SmartApplicationListener {
+@Internal
+public class ConfiguredMetadata implements SmartApplicationListener {
 
 	private final ApplicationContext context;
 
 	private volatile Map<String, String> values;
 
-	ConfiguredMetadata(ApplicationContext context, Map<String, String> values) {
+	public ConfiguredMetadata(ApplicationContext context, Map<String, String> values) {
 		this.context = context;
 		this.values = new LinkedHashMap<>(values);
 	}
 
-	Map<String, String> values() {
+	public Map<String, String> values() {
 		return this.values;
 	}
 

@@ -1,9 +1,11 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.check;
 
 import java.util.Map;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.Internal;
 import io.macula.gossip.autoconfigure.binding.TestEnvironment;
+import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -13,14 +15,15 @@ import org.springframework.core.env.ConfigurableEnvironment;
 /**
  * Warns about the services that {@code macula.gossip.standalone} does not reach.
  */
-final class StandaloneCheck {
+@Internal
+public final class StandaloneCheck {
 
 	private static final Log logger = LogFactory.getLog(StandaloneCheck.class);
 
 	private StandaloneCheck() {
 	}
 
-	static void run(Map<String, GossipClusterService> services, ConfigurableEnvironment environment) {
+	public static void run(Map<String, GossipClusterService> services, ConfigurableEnvironment environment) {
 		// A test overrides the mode on purpose
 		if (!Standalone.isRequested(environment) || TestEnvironment.isTest(environment)
 				|| !FeatureSwitch.GOSSIP.isOn(environment)) {

@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.check;
 
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipInterface;
+import io.macula.gossip.Internal;
 import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.support.WarningSource;
@@ -31,7 +32,8 @@ import org.springframework.core.env.Environment;
  * properties, because that would move the nodes of existing clusters to another
  * interface. Thread-safe.
  */
-final class PreferredNetworkCheck implements ApplicationListener<ApplicationReadyEvent>, WarningSource {
+@Internal
+public final class PreferredNetworkCheck implements ApplicationListener<ApplicationReadyEvent>, WarningSource {
 
 	private static final Log logger = LogFactory.getLog(PreferredNetworkCheck.class);
 
@@ -47,7 +49,7 @@ final class PreferredNetworkCheck implements ApplicationListener<ApplicationRead
 
 	private final AtomicBoolean logged = new AtomicBoolean();
 
-	PreferredNetworkCheck(Environment environment, ObjectProvider<GossipClusterService> service) {
+	public PreferredNetworkCheck(Environment environment, ObjectProvider<GossipClusterService> service) {
 		this.environment = environment;
 		this.service = service;
 	}

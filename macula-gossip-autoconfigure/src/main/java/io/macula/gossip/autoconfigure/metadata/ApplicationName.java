@@ -1,4 +1,4 @@
-package io.macula.gossip.autoconfigure;
+package io.macula.gossip.autoconfigure.metadata;
 
 import io.macula.gossip.Internal;
 import io.macula.gossip.support.Standalone;
