@@ -190,7 +190,6 @@
 					<sourceFileExcludes>
 						<exclude>**/MaskedMetadata.java</exclude>
 						<exclude>**/service/DistinctClusters.java</exclude>
-						<exclude>**/service/ObservedMessages.java</exclude>
 						<exclude>**/service/ServiceHooks.java</exclude>
 					</sourceFileExcludes>
 				</configuration>

@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.Internal;
+import io.macula.gossip.message.MessageObserver;
 import io.macula.gossip.service.config.GossipSettings;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -17,8 +18,8 @@ import org.springframework.aop.framework.AopProxyUtils;
 /**
  * Lets the auto-configuration, which is in another package, call package-private parts of
  * the builder and the service. It uses them to hide the port of an instance that is out
- * of rotation, to hold events until the application's listeners exist, and to keep the
- * node connected until late in the shutdown.
+ * of rotation, to observe messages, to hold events until the application's listeners
+ * exist, and to keep the node connected until late in the shutdown.
  */
 @Internal
 public final class ServiceHooks {
@@ -27,16 +28,30 @@ public final class ServiceHooks {
 	}
 
 	/**
-	 * Add the auto-configuration's steps to a builder.
-	 * @param metadataFilter changes the metadata after the application's own entries have
-	 * been applied, and adds none
-	 * @param awaitListeners blocks before each event, until the application's listeners
-	 * exist
+	 * Change the metadata after the application's own entries have been applied.
+	 * @param builder the builder of the service
+	 * @param filter changes the entries, and adds none
 	 */
-	public static void install(GossipClusterBuilder builder, UnaryOperator<Map<String, String>> metadataFilter,
-			Runnable awaitListeners) {
-		builder.options.metadataFilter = metadataFilter;
-		builder.options.awaitListeners = awaitListeners;
+	public static void filterMetadata(GossipClusterBuilder builder, UnaryOperator<Map<String, String>> filter) {
+		builder.options.metadataFilter = filter;
+	}
+
+	/**
+	 * Hold events back until the application's listeners exist.
+	 * @param builder the builder of the service
+	 * @param wait blocks before each event, until they do
+	 */
+	public static void awaitListeners(GossipClusterBuilder builder, Runnable wait) {
+		builder.options.awaitListeners = wait;
+	}
+
+	/**
+	 * Observe the messages of the services that a builder builds.
+	 * @param builder the builder
+	 * @param observer records metrics and traces
+	 */
+	public static void observeMessages(GossipClusterBuilder builder, MessageObserver observer) {
+		builder.options.messageObserver = observer;
 	}
 
 	/**
