@@ -42,7 +42,7 @@ class ArchitectureTests {
 			"autoconfigure.cache", "autoconfigure.bus", "autoconfigure.hazelcast", "autoconfigure.leader",
 			"autoconfigure", "autoconfigure.check", "autoconfigure.lifecycle", "autoconfigure.metadata",
 			"autoconfigure.condition", "autoconfigure.binding", "autoconfigure.handler", "autoconfigure.scan",
-			"actuate", "beam", "grpc", "cloud", "event", "cache", "bus", "leader.election", "leader.job", "leader",
+			"actuate", "beam", "grpc", "cloud", "cache", "bus", "leader.election", "leader.job", "leader", "event",
 			"hazelcast", "broadcast", "reactive", "service", "service.runtime", "service.linking", "service.loop",
 			"service.dispatch", "service.diagnostics", "service.config", "service.peers", "transport", "multicast",
 			"distribution.node", "distribution.process", "distribution.link", "distribution", "distribution.tls",

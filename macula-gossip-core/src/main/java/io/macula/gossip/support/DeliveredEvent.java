@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Knows the membership event that the current thread is delivering, which a listener need
- * not take as a parameter.
+ * not take as a parameter. Its frame also marks that thread's stack.
  */
 public final class DeliveredEvent {
 

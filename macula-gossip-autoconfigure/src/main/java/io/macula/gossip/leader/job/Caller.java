@@ -6,7 +6,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipEvent;
+import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.reactive.ReactiveMethod;
 import io.macula.gossip.support.DeliveredEvent;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -39,16 +41,18 @@ public enum Caller {
 
 	private static final String ATTRIBUTE = Caller.class.getName();
 
-	private static final String DISPATCHER = "io.macula.gossip.service.dispatch.EventDispatcher";
+	private static final String EVENT_ATTRIBUTE = DeliveredEvent.class.getName();
 
 	private static final Map<String, Caller> ORIGINS = Map.of(
 			"org.springframework.scheduling.support.ScheduledMethodRunnable", TRIGGER,
-			"org.springframework.scheduling.annotation.ScheduledAnnotationReactiveSupport", TRIGGER, DISPATCHER,
-			CLUSTER, "io.macula.gossip.event.", CLUSTER);
+			"org.springframework.scheduling.annotation.ScheduledAnnotationReactiveSupport", TRIGGER,
+			CatchUpFrame.class.getName(), CATCH_UP, DeliveredEvent.class.getName(), CLUSTER,
+			ClusterEvent.class.getPackageName() + ".", CLUSTER);
 
 	/** The classes that pass a call on. */
-	private static final Pattern BETWEEN = Pattern.compile(
-			"(io\\.macula\\.gossip\\.(leader|reactive)|org\\.springframework|java|jdk|kotlinx?|reactor)\\..*|.*\\$(\\$SpringCGLIB|Proxy\\d).*");
+	private static final Pattern BETWEEN = Pattern.compile("(" + Pattern.quote(LeaderOnly.class.getPackageName()) + "|"
+			+ Pattern.quote(ReactiveMethod.class.getPackageName())
+			+ "|org\\.springframework|java|jdk|kotlinx?|reactor)\\..*|.*\\$(\\$SpringCGLIB|Proxy\\d).*");
 
 	/**
 	 * Return whether the call is plainly neither a regular run nor a catch-up run.
@@ -70,7 +74,7 @@ public enum Caller {
 				: StackWalker.getInstance().walk((frames) -> read(frames.iterator()));
 		call.setUserAttribute(ATTRIBUTE, caller);
 		if (caller == CLUSTER) {
-			call.setUserAttribute(DISPATCHER, DeliveredEvent.current());
+			call.setUserAttribute(EVENT_ATTRIBUTE, DeliveredEvent.current());
 		}
 		return caller;
 	}
@@ -80,7 +84,7 @@ public enum Caller {
 	 * other thread may be an event loop.
 	 */
 	static boolean isMembershipListener(ProxyMethodInvocation call) {
-		return of(call) == CLUSTER && call.getUserAttribute(DISPATCHER) != null;
+		return of(call) == CLUSTER && call.getUserAttribute(EVENT_ATTRIBUTE) != null;
 	}
 
 	/**
@@ -93,7 +97,7 @@ public enum Caller {
 				return event;
 			}
 		}
-		return isMembershipListener(call) ? (GossipEvent) call.getUserAttribute(DISPATCHER) : null;
+		return isMembershipListener(call) ? (GossipEvent) call.getUserAttribute(EVENT_ATTRIBUTE) : null;
 	}
 
 	private static Caller read(Iterator<StackWalker.StackFrame> frames) {
@@ -115,7 +119,7 @@ public enum Caller {
 				return origin.getValue();
 			}
 		}
-		return JobCalls.isCatchUp(frame) ? CATCH_UP : null;
+		return null;
 	}
 
 	static @Nullable Object mark(MethodInvocation call) throws Throwable {

@@ -93,11 +93,17 @@ public final class JobCalls {
 		if (job.reactive() == null && Caller.isMembershipListener(call)) {
 			this.jobs.awaitLostLeader();
 		}
-		return invoke(job, caller, call, () -> this.jobs.begin(job, caller,
-				ScopedJobBeans.targetOf(Objects.requireNonNull(call.getThis())), () -> repeat(job, call)));
+		return invoke(job, caller, call,
+				() -> this.jobs.begin(job, caller, ScopedJobBeans.targetOf(Objects.requireNonNull(call.getThis())),
+						() -> CatchUpFrame.run(() -> repeat(job, call))));
 	}
 
 	private @Nullable Object invoke(Job job, Caller caller, ProxyMethodInvocation call, BooleanSupplier begin)
+			throws Throwable {
+		return JobFrame.run(() -> proceed(job, caller, call, begin));
+	}
+
+	private @Nullable Object proceed(Job job, Caller caller, ProxyMethodInvocation call, BooleanSupplier begin)
 			throws Throwable {
 		JobRuns runs = this.statistics.of(job);
 		boolean startUp = job.isStartUpRun(caller) || StartUpScope.includes(call);
@@ -143,14 +149,8 @@ public final class JobCalls {
 	 * subscribed to a job is outside it.
 	 */
 	public static boolean isClosingInAJob(@Nullable Thread thread) {
-		return thread != null && OwnedThreads.isClosing(thread)
-				&& Stream.of(thread.getStackTrace())
-					.anyMatch((frame) -> frame.getClassName().equals(JobCalls.class.getName())
-							&& frame.getMethodName().equals("invoke"));
-	}
-
-	static boolean isCatchUp(StackWalker.StackFrame frame) {
-		return frame.getClassName().equals(JobCalls.class.getName()) && frame.getMethodName().equals("repeat");
+		return thread != null && OwnedThreads.isClosing(thread) && Stream.of(thread.getStackTrace())
+			.anyMatch((frame) -> frame.getClassName().equals(JobFrame.class.getName()));
 	}
 
 	/**

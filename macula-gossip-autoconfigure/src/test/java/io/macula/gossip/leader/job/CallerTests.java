@@ -39,8 +39,8 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests for {@link Caller}, which looks for certain class and method names on the call
- * stack. The tests use real call stacks, so they fail if one of those names changes.
+ * Tests for {@link Caller}, which looks for certain classes on the call stack. The tests
+ * use real call stacks, so they fail if one of those classes is no longer there.
  */
 class CallerTests {
 
