@@ -20,8 +20,9 @@
 		<!-- .ci/contracts sets others; the library stays compiled with the newest -->
 		<contract.boot.version>${spring-boot.version}</contract.boot.version>
 		<contract.cloud.version>${spring-cloud.version}</contract.cloud.version>
-		<!-- The profile "full" and -Dtest select the contracts -->
+		<!-- The profile "full" and -Dtest select other tests -->
 		<contract.includes>**/TwoInstancesTests.java</contract.includes>
+		<contract.slice>${project.basedir}/default-build.txt</contract.slice>
 	</properties>
 
 	<dependencyManagement>
@@ -201,6 +202,7 @@
 					<includes combine.self="override">
 						<include>${contract.includes}</include>
 					</includes>
+					<includesFile>${contract.slice}</includesFile>
 					<!-- These tests often wait, and each has its own network -->
 					<forkCount>2</forkCount>
 				</configuration>
@@ -220,6 +222,7 @@
 			<id>full</id>
 			<properties>
 				<contract.includes>**/*Tests.java</contract.includes>
+				<contract.slice/>
 			</properties>
 		</profile>
 	</profiles>
