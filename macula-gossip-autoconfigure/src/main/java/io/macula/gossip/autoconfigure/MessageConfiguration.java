@@ -27,7 +27,7 @@ class MessageConfiguration implements BuilderPart {
 
 	@Override
 	public void addTo(GossipClusterBuilder builder) {
-		builder.messageConverter(this.lateBeans.converter());
+		builder.messageConverter(this.lateBeans.messageConverter());
 		ServiceHooks.beforeStart(builder, this.lateBeans::beforeStart);
 		this.observer.ifUnique((unique) -> ServiceHooks.observeMessages(builder, unique));
 	}

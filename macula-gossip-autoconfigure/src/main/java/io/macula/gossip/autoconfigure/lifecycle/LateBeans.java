@@ -1,5 +1,7 @@
 package io.macula.gossip.autoconfigure.lifecycle;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
@@ -41,19 +43,53 @@ public class LateBeans implements SmartInitializingSingleton {
 
 	private final GossipMessageConverter converter;
 
-	@SuppressWarnings("NullAway") // JDK 17 does not read the core's type annotations
-	LateBeans(ConfigurableListableBeanFactory beans, ObjectProvider<GossipMessageConverter> converter) {
+	private final GossipMessageConverter messageConverter;
+
+	private final Thread startUpThread = Thread.currentThread();
+
+	/**
+	 * Among several converters, Spring chooses by the parameter's name.
+	 */
+	LateBeans(ConfigurableListableBeanFactory beans, ObjectProvider<GossipMessageConverter> converter,
+			ObjectProvider<GossipMessageConverter> messageConverter) {
 		this.beans = beans;
-		LookUp<@Nullable GossipMessageConverter> lookUp = new LookUp<>(converter::getIfUnique);
+		this.converter = defer(converter);
+		this.messageConverter = defer(messageConverter);
+	}
+
+	@SuppressWarnings("NullAway") // JDK 17 does not read the core's type annotations
+	private GossipMessageConverter defer(ObjectProvider<GossipMessageConverter> provider) {
+		LookUp<@Nullable GossipMessageConverter> lookUp = new LookUp<>(() -> destroyedLater(provider.getIfUnique()));
 		this.open.add(lookUp);
-		this.converter = new DeferredConverter(lookUp);
+		return new DeferredConverter(lookUp);
 	}
 
 	/**
-	 * Return what stands for the application's converter, if it has exactly one.
+	 * Let a converter outlive the beans that may use it, although they are older.
+	 */
+	private @Nullable GossipMessageConverter destroyedLater(@Nullable GossipMessageConverter converter) {
+		for (String name : this.beans.getBeanNamesForType(GossipMessageConverter.class, false, false)) {
+			if (converter != null && this.beans.getSingleton(name) == converter) {
+				this.beans.registerDependentBean(name, LateBeans.class.getName());
+			}
+		}
+		return converter;
+	}
+
+	/**
+	 * Return what stands for the converter of the integrations, if there is a unique one.
 	 */
 	public GossipMessageConverter converter() {
+		resolveForWebServer(this.open);
 		return this.converter;
+	}
+
+	/**
+	 * Return what stands for the converter of the service's messages.
+	 */
+	public GossipMessageConverter messageConverter() {
+		resolveForWebServer(this.open);
+		return this.messageConverter;
 	}
 
 	/**
@@ -63,6 +99,7 @@ public class LateBeans implements SmartInitializingSingleton {
 	public <T extends @Nullable Object> Supplier<T> mapper(Supplier<T> finder) {
 		LookUp<T> lookUp = new LookUp<>(finder);
 		this.open.add(lookUp);
+		resolveForWebServer(List.of(lookUp));
 		return lookUp;
 	}
 
@@ -73,7 +110,7 @@ public class LateBeans implements SmartInitializingSingleton {
 	public Supplier<ObservationRegistry> registry(Supplier<ObservationRegistry> finder) {
 		LookUp<ObservationRegistry> lookUp = new LookUp<>(finder);
 		this.registries.add(lookUp);
-		return () -> (lookUp.resolved || (hasPostProcessors() && tryToResolve(lookUp))) ? lookUp.get()
+		return () -> (lookUp.resolved || (mayCreateRegistry() && tryToResolve(lookUp))) ? lookUp.get()
 				: ObservationRegistry.NOOP;
 	}
 
@@ -95,9 +132,24 @@ public class LateBeans implements SmartInitializingSingleton {
 		// The second pass has the mapper of the converter that the first has created
 		this.open.forEach(LateBeans::tryToResolve);
 		this.open.forEach(LateBeans::tryToResolve);
-		if (hasPostProcessors()) {
+		if (mayCreateRegistry()) {
 			this.registries.forEach(LateBeans::tryToResolve);
 		}
+	}
+
+	/**
+	 * While Spring creates the web server's filters, no other thread can create a bean. A
+	 * bean that publishes on one, and waits for it, would wait for ever.
+	 */
+	private void resolveForWebServer(Collection<LookUp<?>> lookUps) {
+		if (hasPostProcessors() && !this.beans.isConfigurationFrozen()) {
+			lookUps.forEach(LateBeans::tryToResolve);
+		}
+	}
+
+	private boolean mayCreateRegistry() {
+		return hasPostProcessors()
+				&& (this.beans.isConfigurationFrozen() || Thread.currentThread() == this.startUpThread);
 	}
 
 	/**

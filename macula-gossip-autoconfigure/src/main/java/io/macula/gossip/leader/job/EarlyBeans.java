@@ -32,7 +32,7 @@ final class EarlyBeans {
 			Class<?> type = (bean != null) ? ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean)) : null;
 			if (type != null && hasJobs.test(type)) {
 				ReflectionUtils.doWithMethods(type, (method) -> warnings.add(
-						"@LeaderOnly has no effect on %s, which runs on every instance, because a BeanPostProcessor needs the bean '%s' and Spring has created it too early. Let the post-processor inject its beans with ObjectProvider or @Lazy."
+						"@LeaderOnly has no effect on %s. Its calls run on every instance, because a BeanPostProcessor needs the bean '%s' and Spring has created it too early. Let the post-processor inject its beans with ObjectProvider or @Lazy."
 							.formatted(ClassUtils.getQualifiedMethodName(method, type), name)),
 						(method) -> !method.isSynthetic()
 								&& AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class));

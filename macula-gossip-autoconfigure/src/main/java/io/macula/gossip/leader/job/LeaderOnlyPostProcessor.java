@@ -210,7 +210,8 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	}
 
 	private void warnAboutEarlyBeans() {
-		if (!Standalone.isRequested(this.context.getEnvironment())) {
+		if (!Standalone.isRequested(this.context.getEnvironment()) && BeanFactoryUtils
+			.beanNamesForTypeIncludingAncestors(this.context, GossipClusterService.class, true, false).length > 0) {
 			EarlyBeans.warnings(this.context.getBeanFactory(), this::isEligible)
 				.stream()
 				.filter(this.warnings::add)

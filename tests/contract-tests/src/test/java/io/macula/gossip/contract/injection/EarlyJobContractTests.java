@@ -16,10 +16,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.EventListener;
@@ -48,12 +50,11 @@ class EarlyJobContractTests {
 		assertThat(endpointWarnings(context)).singleElement().asString().contains("Migration.run");
 	}
 
-	@Test
-	void standaloneInstanceShouldGetNoWarning(CapturedOutput output) {
-		// The in-memory network would override the mode
-		try (Cluster alone = Cluster.onLoopback()) {
-			ApplicationContext context = alone.start(Application.class, (beans) -> beans.registerBean(Direct.class),
-					"macula.gossip.standalone=true");
+	@ParameterizedTest
+	@ValueSource(strings = { "--macula.gossip.standalone=true", "--macula.gossip.enabled=false" })
+	void instanceWithoutAClusterShouldGetNoWarning(String mode, CapturedOutput output) {
+		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class, Direct.class)
+			.run(mode)) {
 			assertThat(context.getBean(Migration.class).runs()).isOne();
 		}
 		assertThat(Warnings.in(output)).isEmpty();

@@ -31,10 +31,12 @@ import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationFilter;
 import io.micrometer.observation.ObservationRegistry;
+import jakarta.servlet.Filter;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.DisposableBean;
@@ -52,6 +54,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * Tests that creating a bean of the starter creates no registry or mapper of the
@@ -190,6 +193,57 @@ class InjectionContractTests {
 			.withMessageContaining("has left the cluster");
 	}
 
+	/**
+	 * The main thread holds the bean factory's lock while it starts the web server.
+	 */
+	@ParameterizedTest
+	@ValueSource(classes = { Shop.class, Tagging.class })
+	void servletFilterShouldBeAbleToPublishOnAnotherThread(Class<?> application) {
+		ApplicationContext receiver = this.cluster.start(Shop.class);
+		ApplicationContext context = startWithFilter(application, (events) -> assertThat(
+				CompletableFuture.runAsync(() -> events.publish(new Price("book")), (task) -> new Thread(task).start()))
+			.succeedsWithin(Duration.ofSeconds(20)));
+		assertReceived(receiver, "book");
+		assertObservationsBecomeMeters(context);
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Serializers.class, Signing.class })
+	void servletFilterShouldBeAbleToUseTheBeansThatTheConverterNeeds(Class<?> application) {
+		ApplicationContext receiver = this.cluster.start(Shop.class);
+		startWithFilter(application, (events) -> events.publish(new Price("book")));
+		assertReceived(receiver, "book from default");
+	}
+
+	private ApplicationContext startWithFilter(Class<?> application, Consumer<ClusterEventPublisher> init) {
+		return this.cluster.start(application, (beans) -> beans.registerBean(Filter.class, () -> {
+			init.accept(beans.getBean(ClusterEventPublisher.class));
+			return (request, response, chain) -> chain.doFilter(request, response);
+		}), "spring.main.web-application-type=servlet");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "messageConverter, true", "other, false" })
+	void ofTwoConvertersMessagesShouldUseTheOneWithTheirName(String name, boolean used) {
+		GossipClusterService service = Cluster.service(this.cluster.start(Shop.class,
+				(beans) -> Stream.of(name, "second")
+					.forEach((each) -> beans.registerBean(each, GossipMessageConverter.class,
+							() -> new Jackson2MessageConverter(null)))));
+		Throwable failure = catchThrowable(
+				() -> service.getMessenger().send(service.getNodeName(), "nobody", new Price("book")));
+		assertThat(failure == null).as("the record can be sent (%s)", failure).isEqualTo(used);
+	}
+
+	@Test
+	void converterShouldBeClosedAfterTheBeansThatPublish() {
+		List<String> closed = new CopyOnWriteArrayList<>();
+		this.cluster.start(Shop.class, (beans) -> {
+			beans.registerBean(UsesPublisher.class, closed);
+			beans.registerBean(ClosingConverter.class, closed);
+		}).close();
+		assertThat(closed).containsExactly("user", "converter");
+	}
+
 	private static Consumer<GenericApplicationContext> inPostProcessor(Consumer<ConfigurableListableBeanFactory> code) {
 		return (context) -> context.registerBean(BeanPostProcessor.class, () -> {
 			code.accept(context.getBeanFactory());
@@ -280,6 +334,31 @@ class InjectionContractTests {
 				}
 
 			};
+		}
+
+	}
+
+	record UsesPublisher(List<String> closed, ClusterEventPublisher events) implements DisposableBean {
+
+		@Override
+		public void destroy() {
+			this.closed.add("user");
+		}
+
+	}
+
+	static class ClosingConverter extends Jackson2MessageConverter implements DisposableBean {
+
+		private final List<String> closed;
+
+		ClosingConverter(List<String> closed) {
+			super(null);
+			this.closed = closed;
+		}
+
+		@Override
+		public void destroy() {
+			this.closed.add("converter");
 		}
 
 	}
