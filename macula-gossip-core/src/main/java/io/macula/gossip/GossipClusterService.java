@@ -77,10 +77,11 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * connected node as down with {@link NodeDownReason#STOPPED}. Has no effect if the
 	 * service is not running.
 	 * <p>
-	 * First waits up to five seconds for handlers to finish their current message. No
-	 * messages are handled after that. Then returns once the listeners have been
-	 * notified, or after five seconds if a listener blocks, in which case the remaining
-	 * events are delivered later.
+	 * First waits up to four seconds for handlers to finish their current message while
+	 * the links are open, and one more second after they have closed. No further messages
+	 * are handled. Then returns once the listeners have been notified, or after five
+	 * seconds if a listener blocks, in which case the remaining events are delivered
+	 * later.
 	 */
 	@Override
 	void stop();

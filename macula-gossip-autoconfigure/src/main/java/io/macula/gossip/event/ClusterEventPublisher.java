@@ -42,7 +42,9 @@ public interface ClusterEventPublisher {
 	 * Publish an event to every instance of this application when the current thread's
 	 * transaction commits, or at once if there is none. The event does not wait for a
 	 * transaction that has ended, or that is around another transaction manager's. A
-	 * method that joins an ended transaction publishes when it returns.
+	 * method that joins an ended transaction publishes when it returns, but its event is
+	 * cancelled if that transaction is still rollback-only. So let a transactional
+	 * listener publish directly, or through a method with {@code REQUIRES_NEW}.
 	 * @param event the event, which is serialized now
 	 * @return the outcome, which is cancelled by a rollback or a failed commit; do not
 	 * wait for it inside the transaction

@@ -26,8 +26,9 @@ public interface Leadership {
 	Optional<NodeName> getLeader();
 
 	/**
-	 * Give up leadership and queue behind the other instances. The only instance becomes
-	 * the leader again. Has no effect on an instance that is not the leader.
+	 * Give up leadership and queue behind the instances that are already queued. This
+	 * instance leads again if there is none, as can happen just after another has
+	 * started. Has no effect on an instance that is not the leader.
 	 */
 	void yield();
 
