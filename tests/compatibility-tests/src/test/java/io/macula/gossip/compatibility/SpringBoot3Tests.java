@@ -33,7 +33,7 @@ class SpringBoot3Tests {
 	 * Matches the classes that are never loaded on Spring Boot 3, because a condition
 	 * excludes them.
 	 */
-	private static final String ONLY_ON_SPRING_BOOT_4 = ".*GrpcServerMetadata|.*[.$](GossipHealthIndicator|GossipHealthContributorAutoConfiguration|SpringBoot4Configuration|bus|GossipBusAutoConfiguration|hazelcast)\\b.*";
+	private static final String ONLY_ON_SPRING_BOOT_4 = ".*GrpcServerMetadata|.*[.$](GossipHealthIndicator|GossipHealthContributorAutoConfiguration|SpringBoot4Configuration|Boot4HealthGroups|bus|GossipBusAutoConfiguration|hazelcast)\\b.*";
 
 	@Autowired
 	private GossipTestNetwork network;
