@@ -190,6 +190,7 @@
 					<sourceFileExcludes>
 						<exclude>**/MaskedMetadata.java</exclude>
 						<exclude>**/service/DistinctClusters.java</exclude>
+						<exclude>**/service/ObservedMessages.java</exclude>
 						<exclude>**/service/ServiceHooks.java</exclude>
 					</sourceFileExcludes>
 				</configuration>
