@@ -20,8 +20,8 @@ public final class OwnCalls {
 
 	/**
 	 * Call a process. The caller must keep only a few calls pending for each node. Above
-	 * the limit on calls, a call to a missing or failing process times out instead of
-	 * failing at once.
+	 * the limit on calls, a call to a missing or failing process of a node older than
+	 * 0.7.6 times out instead of failing at once.
 	 * @return the response; its stages must not run the application's callbacks, because
 	 * all such calls may share one thread
 	 */

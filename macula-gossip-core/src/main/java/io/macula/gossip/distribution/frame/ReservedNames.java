@@ -44,7 +44,16 @@ public final class ReservedNames {
 	public static final Set<String> ALL = Set.of(METADATA, DRAINED, PEERS, STALLED, NET_KERNEL, GlobalNames.SERVER,
 			NOBODY);
 
+	private static final String FEATURE_PREFIX = "macula_gossip_";
+
 	private ReservedNames() {
+	}
+
+	/**
+	 * Return whether a name has the form of those that the starter's features register.
+	 */
+	public static boolean isFeature(String name) {
+		return name.startsWith(FEATURE_PREFIX);
 	}
 
 }

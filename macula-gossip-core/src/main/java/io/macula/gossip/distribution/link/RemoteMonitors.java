@@ -25,6 +25,8 @@ public final class RemoteMonitors {
 
 	private final Set<ProcessLink> processLinks = new HashSet<>();
 
+	private @Nullable ReferenceTerm lastRefused;
+
 	/**
 	 * Register a monitor.
 	 * @param reference the monitor reference
@@ -43,6 +45,18 @@ public final class RemoteMonitors {
 
 	public synchronized @Nullable Monitor demonitor(ReferenceTerm reference) {
 		return this.monitors.remove(reference);
+	}
+
+	public synchronized void refused(ReferenceTerm reference) {
+		this.lastRefused = reference;
+	}
+
+	/**
+	 * Return whether this is the monitor that was refused last. A call normally comes
+	 * right after its monitor.
+	 */
+	public synchronized boolean wasJustRefused(ReferenceTerm reference) {
+		return reference.equals(this.lastRefused);
 	}
 
 	public synchronized boolean link(PidTerm local, PidTerm remote) {

@@ -123,9 +123,9 @@ public final class Calls {
 	 * runs no callback of the application on the response. The call does not fail for
 	 * lack of a permit or a thread.
 	 * <p>
-	 * Without a permit it has no monitor, so it times out if the process does not exist.
-	 * A node refuses a monitor beyond its limit with {@code noproc}, and the caller would
-	 * take a live process for a missing one.
+	 * Without a permit it sets no monitor on a JVM node, which refuses one beyond its
+	 * limit with {@code noproc}: the caller would take a live process for a missing one.
+	 * That node sends the exit signal all the same, since 0.7.6.
 	 * @see #call(Link, String, Term, Duration, ResponseReader)
 	 */
 	public <T extends @Nullable Object> CompletableFuture<T> callOwn(Link link, String name, Term request,
@@ -133,7 +133,8 @@ public final class Calls {
 		if (acquirePermits() == null) {
 			return callWithPermits(link, name, request, timeout, reader, true);
 		}
-		CompletableFuture<Term> arrived = send(link, name, this.identifiers.reference(), request, timeout, false);
+		boolean beam = link.peer().supportsNamedMonitors() && !link.peer().sendsMetadata();
+		CompletableFuture<Term> arrived = send(link, name, this.identifiers.reference(), request, timeout, beam);
 		CompletableFuture<T> result = resultOf(arrived);
 		arrived.whenComplete(
 				(response, failure) -> this.callbacks.runOwn(() -> reader.complete(result, response, failure)));

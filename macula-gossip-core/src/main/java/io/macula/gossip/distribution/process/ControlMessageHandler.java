@@ -190,6 +190,9 @@ public final class ControlMessageHandler implements LinkReceiver {
 			throws IOException {
 		boolean global = target.equals(GLOBAL_NAME_SERVER);
 		if (this.processes.process(target) == 0 && !global) {
+			if (Delivery.mayBeOwnCall(link, target)) {
+				refuseUndecoded(link, target, control, NOPROC);
+			}
 			return;
 		}
 		Mailbox mailbox = this.processes.mailbox(target);
@@ -256,11 +259,15 @@ public final class ControlMessageHandler implements LinkReceiver {
 		if (mailbox != null) {
 			mailbox.handler().dropped(link.name(), why);
 		}
+		refuseUndecoded(link, target, control, reason);
+	}
+
+	private void refuseUndecoded(Link link, Term target, ControlMessage control, AtomTerm reason) throws IOException {
 		List<Term> beginning = control.beginning(3, 2, this.controls);
 		GenCall call = beginning.isEmpty() ? null
 				: GenCall.read(TupleTerm.of(beginning.get(0), beginning.get(1), AtomTerm.UNDEFINED));
 		if (call != null) {
-			this.delivery.refuse(link, call, reason);
+			this.delivery.refuse(link, target, call, reason);
 		}
 	}
 
@@ -290,13 +297,13 @@ public final class ControlMessageHandler implements LinkReceiver {
 			return;
 		}
 		if (this.processes.process(target) == 0) {
-			this.delivery.refuse(link, call, NOPROC);
+			this.delivery.refuse(link, target, call, NOPROC);
 		}
 		else if (call.request() instanceof TupleTerm request && request.size() == 2 && request.get(0).equals(IS_AUTH)) {
 			link.sendControl(call.replyFrame(this.processes.netKernel(), YES, link.peer()));
 		}
 		else {
-			this.delivery.refuse(link, call, AtomTerm.of("notsup"));
+			this.delivery.refuse(link, target, call, AtomTerm.of("notsup"));
 		}
 	}
 
@@ -306,6 +313,7 @@ public final class ControlMessageHandler implements LinkReceiver {
 		// Check again: the process may have exited before the monitor was registered
 		if (!monitored
 				|| (this.processes.process(watched) != process && link.remoteMonitors().demonitor(reference) != null)) {
+			link.remoteMonitors().refused(reference);
 			link.sendControl(Frames.monitorExit(watched, watcher, reference, NOPROC));
 		}
 	}

@@ -84,7 +84,7 @@ public final class Delivery {
 			public void drop() {
 				held.close();
 				if (call != null) {
-					refuse(link, call, ControlMessageHandler.SYSTEM_LIMIT);
+					refuse(link, mailbox, call, ControlMessageHandler.SYSTEM_LIMIT);
 				}
 			}
 
@@ -99,7 +99,7 @@ public final class Delivery {
 		try {
 			if (mailbox.handler().isStopped()) {
 				if (call != null) {
-					refuse(link, call, SHUTDOWN);
+					refuse(link, mailbox, call, SHUTDOWN);
 				}
 				return true;
 			}
@@ -113,13 +113,14 @@ public final class Delivery {
 				PidTerm self = this.identifiers.pid(mailbox.process());
 				if (!replyLink
 					.sendReply(call.replyFrame(self, (reply != null) ? reply : AtomTerm.UNDEFINED, replyLink.peer()))) {
-					refuse(link, call, ControlMessageHandler.SYSTEM_LIMIT);
+					refuse(link, mailbox, call, ControlMessageHandler.SYSTEM_LIMIT);
 				}
 			}
 		}
 		catch (Exception | Error ex) {
 			if (call != null) {
-				refuse(link, call, (ex instanceof UnreadableMessageException) ? REQUEST_UNREADABLE : HANDLER_FAILED);
+				refuse(link, mailbox, call,
+						(ex instanceof UnreadableMessageException) ? REQUEST_UNREADABLE : HANDLER_FAILED);
 			}
 			mailbox.failures().add(link.name(), ex);
 		}
@@ -148,19 +149,39 @@ public final class Delivery {
 		return new Message(link.name(), Message.Kind.PLAIN, message, typed);
 	}
 
+	private void refuse(Link link, Mailbox mailbox, GenCall call, Term reason) {
+		refuse(link, AtomTerm.of(mailbox.name()), call, reason);
+	}
+
 	/**
 	 * Fail a call by triggering the caller's monitor. Does nothing if there is no
-	 * monitor, as with a forwarded call.
+	 * monitor, as with a forwarded call, unless it {@link #mayBeOwnCall may be an own
+	 * call}. The caller ignores a signal for a call that has ended.
 	 * @param link the link that it arrived on
+	 * @param target the name or pid that it was sent to
 	 * @param call the call
 	 * @param reason the exit reason
 	 */
-	void refuse(Link link, GenCall call, Term reason) {
+	void refuse(Link link, Term target, GenCall call, Term reason) {
 		ReferenceTerm reference = call.monitor();
-		RemoteMonitors.Monitor watch = (reference != null) ? link.remoteMonitors().demonitor(reference) : null;
-		if (reference != null && watch != null) {
+		if (reference == null) {
+			return;
+		}
+		RemoteMonitors.Monitor watch = link.remoteMonitors().demonitor(reference);
+		if (watch != null) {
 			link.sendControl(Frames.monitorExit(watch.watched(), watch.watcher(), reference, reason));
 		}
+		else if (mayBeOwnCall(link, target) && !link.remoteMonitors().wasJustRefused(reference)) {
+			link.sendControl(Frames.monitorExit(target, call.from(), reference, reason));
+		}
+	}
+
+	/**
+	 * Return whether a message may come from {@link Calls#callOwn}, which expects an exit
+	 * signal even if it has no monitor.
+	 */
+	static boolean mayBeOwnCall(Link link, Term target) {
+		return link.peer().sendsMetadata() && target instanceof AtomTerm name && ReservedNames.isFeature(name.name());
 	}
 
 }

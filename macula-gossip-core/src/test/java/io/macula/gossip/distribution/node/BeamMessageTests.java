@@ -232,6 +232,25 @@ class BeamMessageTests {
 	}
 
 	@Test
+	void ownCallAboveTheLimitShouldFailImmediatelyWhenTheErlangProcessDoesNotExist() throws Exception {
+		server("noreply");
+		Awaitility.await("the limit on calls is reached").until(() -> {
+			CompletableFuture<Term> call;
+			do {
+				call = this.java.node().call(BEAM, "server", Term.of(7), Duration.ofMinutes(2));
+			}
+			while (!call.isDone());
+			return call
+				.handle((response, failure) -> failure instanceof CallException ex
+						&& ex.getReason() == CallException.Reason.TOO_MANY)
+				.get();
+		});
+		assertThatFails(
+				this.java.node().callOwn(BEAM, "nobody", (typed) -> Term.of(7), TIMEOUT, (response) -> response),
+				CallException.Reason.NO_PROCESS, "no handler or process");
+	}
+
+	@Test
 	void callShouldFailWithTheExitReasonWhenTheErlangProcessExits() throws Exception {
 		server("exit(on_purpose)");
 		assertThatFails(call(Term.of(7)), CallException.Reason.PROCESS_ENDED, "exited: on_purpose");

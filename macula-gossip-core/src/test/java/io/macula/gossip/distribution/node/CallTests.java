@@ -22,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -172,6 +174,17 @@ class CallTests {
 		assertThat(callOwn("echo", LONG).get(10, TimeUnit.SECONDS)).isEqualTo(Term.of(7));
 		assertThatFails(callOwn("nobody", Duration.ofMillis(200)), CallException.Reason.TIMED_OUT);
 		assertThatFails(call("echo", LONG), CallException.Reason.TOO_MANY);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "macula_gossip_missing, NO_PROCESS", "macula_gossip_failing, HANDLER_FAILED" })
+	void ownCallAboveTheLimitShouldFailForTheSameReasonAsBelowIt(String name, CallException.Reason reason) {
+		this.b.node().register("macula_gossip_failing", (message) -> {
+			throw new IllegalStateException("for the test");
+		});
+		assertThatFails(callOwn(name, LONG), reason);
+		openAllCalls();
+		assertThatFails(callOwn(name, LONG), reason);
 	}
 
 	private CompletableFuture<Term> callOwn(String name, Duration timeout) {

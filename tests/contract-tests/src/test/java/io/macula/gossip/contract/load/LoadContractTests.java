@@ -16,6 +16,7 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -23,6 +24,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -151,6 +154,17 @@ class LoadContractTests {
 		eventually(() -> assertThat(this.receiver.leadership().isLeader()).isTrue());
 		assertNeverTwoLeaders();
 		assertOneLeader(this.sender, this.receiver);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void atTheLimitOnCallsAStopShouldNotWaitForANodeWithoutTheFeature(CapturedOutput output) {
+		this.receiver.service().getMessenger().unregister("macula_gossip_events");
+		begin(Load.PENDING_CALLS, Side.SENDER);
+		CompletableFuture<PublishResult> result = this.sender.publish(1);
+		this.sender.context().close();
+		assertThat(result.join().unreachable()).hasSize(1);
+		assertThat(output).doesNotContain("has not confirmed this node's last items");
 	}
 
 	@ParameterizedTest
