@@ -15,7 +15,6 @@ import com.hazelcast.cluster.Address;
 import com.hazelcast.spi.discovery.DiscoveryNode;
 import com.hazelcast.spi.discovery.DiscoveryStrategy;
 import com.hazelcast.spi.discovery.SimpleDiscoveryNode;
-import io.macula.gossip.CallException;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
@@ -127,8 +126,7 @@ final class GossipDiscoveryStrategy implements DiscoveryStrategy {
 			}
 			catch (CompletionException ex) {
 				// Most nodes have no member. One that is slow to respond may have.
-				first &= !(ex.getCause() instanceof CallException failure
-						&& failure.getReason() == CallException.Reason.TIMED_OUT);
+				first &= !OwnCalls.isSlow(ex.getCause());
 			}
 		}
 		return new Survey(joinable, first);

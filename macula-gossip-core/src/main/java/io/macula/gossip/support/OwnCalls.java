@@ -3,6 +3,7 @@ package io.macula.gossip.support;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import io.macula.gossip.CallException;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.NodeName;
@@ -30,6 +31,15 @@ public final class OwnCalls {
 		GossipMessenger messenger = cluster.getMessenger();
 		return (messenger instanceof ProcessDirectory built) ? built.callOwn(node, process, request, type, timeout)
 				: messenger.call(node, process, request, type, timeout);
+	}
+
+	/**
+	 * Return whether a call's failure shows that the process exists, and is slow. A
+	 * timeout that has the limit on calls as its cause does not.
+	 */
+	public static boolean isSlow(@Nullable Throwable failure) {
+		return failure instanceof CallException ex && ex.getReason() == CallException.Reason.TIMED_OUT
+				&& !(ex.getCause() instanceof CallException);
 	}
 
 	/**

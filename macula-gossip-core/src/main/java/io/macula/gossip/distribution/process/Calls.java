@@ -125,19 +125,26 @@ public final class Calls {
 	 * <p>
 	 * Without a permit it sets no monitor on a JVM node, which refuses one beyond its
 	 * limit with {@code noproc}: the caller would take a live process for a missing one.
-	 * That node sends the exit signal all the same, since 0.7.6.
+	 * That node sends the exit signal all the same, since 0.7.6. With an older one the
+	 * call times out, and has the limit as its cause.
 	 * @see #call(Link, String, Term, Duration, ResponseReader)
 	 */
 	public <T extends @Nullable Object> CompletableFuture<T> callOwn(Link link, String name, Term request,
 			Duration timeout, ResponseReader<T> reader) {
-		if (acquirePermits() == null) {
+		String refusal = acquirePermits();
+		if (refusal == null) {
 			return callWithPermits(link, name, request, timeout, reader, true);
 		}
 		boolean beam = link.peer().supportsNamedMonitors() && !link.peer().sendsMetadata();
 		CompletableFuture<Term> arrived = send(link, name, this.identifiers.reference(), request, timeout, beam);
 		CompletableFuture<T> result = resultOf(arrived);
-		arrived.whenComplete(
-				(response, failure) -> this.callbacks.runOwn(() -> reader.complete(result, response, failure)));
+		arrived.whenComplete((response, failure) -> {
+			Throwable reported = (!beam && failure instanceof CallException ex && ex.getReason() == Reason.TIMED_OUT)
+					? new CallException(Reason.TIMED_OUT, String.valueOf(ex.getMessage()),
+							exception(Reason.TOO_MANY, name, link.name(), refusal))
+					: failure;
+			this.callbacks.runOwn(() -> reader.complete(result, response, reported));
+		});
 		return result;
 	}
 

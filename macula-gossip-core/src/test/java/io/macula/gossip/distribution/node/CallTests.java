@@ -17,6 +17,7 @@ import io.macula.gossip.distribution.DistributionLimits;
 import io.macula.gossip.distribution.Message;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
+import io.macula.gossip.support.OwnCalls;
 import io.macula.gossip.testing.Loopback;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -185,6 +186,15 @@ class CallTests {
 		assertThatFails(callOwn(name, LONG), reason);
 		openAllCalls();
 		assertThatFails(callOwn(name, LONG), reason);
+	}
+
+	@Test
+	void timeoutShouldShowASlowProcessOnlyIfTheCallHasAMonitor() throws Exception {
+		assertThat(callOwn("silent", Duration.ofMillis(50)).handle((response, ex) -> OwnCalls.isSlow(ex)).get())
+			.isTrue();
+		openAllCalls();
+		assertThat(callOwn("nobody", Duration.ofMillis(50)).handle((response, ex) -> OwnCalls.isSlow(ex)).get())
+			.isFalse();
 	}
 
 	private CompletableFuture<Term> callOwn(String name, Duration timeout) {
