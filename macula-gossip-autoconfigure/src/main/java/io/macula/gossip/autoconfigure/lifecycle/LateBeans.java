@@ -1,7 +1,5 @@
 package io.macula.gossip.autoconfigure.lifecycle;
 
-import java.util.Collection;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
@@ -18,12 +16,19 @@ import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.support.AbstractApplicationContext;
+import org.springframework.core.SpringProperties;
 
 /**
- * Looks up the application's registry, mapper and converter on first use. They may need
- * the starter's beans themselves, and a post-processor that needs those must not create
- * them before Spring Boot can configure them.
+ * Looks up the application's registry, mapper and converter. They may need the starter's
+ * beans themselves, and a post-processor that needs those must not create the registry
+ * before Spring Boot can configure it.
+ * <p>
+ * The registry is looked up on first use. The converter and its mapper are looked up with
+ * the first bean that can use them, unless they need that bean. Otherwise another thread
+ * could be the first to use them: it would wait for the bean factory's lock, or miss
+ * modules because it has another class loader or cannot get the lock.
  * <p>
  * What is still open is resolved once the singletons exist, or when the node starts
  * before that. So no look-up is left for the node's threads, an event loop or a closing
@@ -80,26 +85,30 @@ public class LateBeans implements SmartInitializingSingleton {
 	 * Return what stands for the converter of the integrations, if there is a unique one.
 	 */
 	public GossipMessageConverter converter() {
-		resolveForWebServer(this.open);
+		this.open.forEach(LateBeans::tryToResolve);
 		return this.converter;
 	}
 
 	/**
-	 * Return what stands for the converter of the service's messages.
+	 * Return what stands for the converter of the service's messages. The service
+	 * converts nothing before it starts, so a post-processor that needs it creates no
+	 * mapper.
 	 */
 	public GossipMessageConverter messageConverter() {
-		resolveForWebServer(this.open);
+		if (hasPostProcessors()) {
+			this.open.forEach(LateBeans::tryToResolve);
+		}
 		return this.messageConverter;
 	}
 
 	/**
-	 * Defer the look-up of a mapper.
+	 * Look up a mapper now if that is possible, and otherwise later.
 	 * @return remembers the result
 	 */
 	public <T extends @Nullable Object> Supplier<T> mapper(Supplier<T> finder) {
 		LookUp<T> lookUp = new LookUp<>(finder);
 		this.open.add(lookUp);
-		resolveForWebServer(List.of(lookUp));
+		tryToResolve(lookUp);
 		return lookUp;
 	}
 
@@ -112,6 +121,19 @@ public class LateBeans implements SmartInitializingSingleton {
 		this.registries.add(lookUp);
 		return () -> (lookUp.resolved || (mayCreateRegistry() && tryToResolve(lookUp))) ? lookUp.get()
 				: ObservationRegistry.NOOP;
+	}
+
+	/**
+	 * Like {@link #registry}, for a bean that any thread can use before the node starts.
+	 * If another thread might not be able to create the registry, look it up now, unless
+	 * post-processors are still being created.
+	 */
+	public Supplier<ObservationRegistry> registryForAnyThread(Supplier<ObservationRegistry> finder) {
+		Supplier<ObservationRegistry> registry = registry(finder);
+		if (!isLenientPhase() || !poolOf(this.startUpThread).equals(this.startUpThread.getName())) {
+			registry.get();
+		}
+		return registry;
 	}
 
 	@Override
@@ -137,19 +159,27 @@ public class LateBeans implements SmartInitializingSingleton {
 		}
 	}
 
-	/**
-	 * While Spring creates the web server's filters, no other thread can create a bean. A
-	 * bean that publishes on one, and waits for it, would wait for ever.
-	 */
-	private void resolveForWebServer(Collection<LookUp<?>> lookUps) {
-		if (hasPostProcessors() && !this.beans.isConfigurationFrozen()) {
-			lookUps.forEach(LateBeans::tryToResolve);
-		}
+	private boolean mayCreateRegistry() {
+		return hasPostProcessors() && (Thread.currentThread() == this.startUpThread || locksLeniently());
 	}
 
-	private boolean mayCreateRegistry() {
-		return hasPostProcessors()
-				&& (this.beans.isConfigurationFrozen() || Thread.currentThread() == this.startUpThread);
+	/**
+	 * Return whether this thread can create a bean while the start-up thread holds the
+	 * lock, and perhaps waits for it. Spring allows that only for ordinary singletons,
+	 * and not for a thread of the same pool.
+	 */
+	private boolean locksLeniently() {
+		return isLenientPhase() && !poolOf(Thread.currentThread()).equals(poolOf(this.startUpThread));
+	}
+
+	private boolean isLenientPhase() {
+		return this.beans.isConfigurationFrozen()
+				&& !SpringProperties.getFlag(DefaultListableBeanFactory.STRICT_LOCKING_PROPERTY_NAME);
+	}
+
+	private static String poolOf(Thread thread) {
+		String name = thread.getName();
+		return name.contains("-") ? name.substring(0, name.lastIndexOf('-')) : name;
 	}
 
 	/**

@@ -5,7 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -19,6 +23,7 @@ import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
+import io.macula.gossip.event.EventTarget;
 import io.macula.gossip.event.ReactiveClusterEventPublisher;
 import io.macula.gossip.json.Jackson2MessageConverter;
 import io.macula.gossip.leader.Leadership;
@@ -52,18 +57,28 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.SpringProperties;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
- * Tests that creating a bean of the starter creates no registry or mapper of the
- * application, and that the starter still uses them from its first message to its last.
+ * Tests that creating a bean of the starter creates no registry of the application, and a
+ * mapper only if the bean can use it at once. The starter still uses both from its first
+ * message to its last.
  */
 class InjectionContractTests {
 
 	private static final String[] FEATURES = { "macula.gossip.leader.enabled=true", "macula.gossip.cache.names=*",
 			"macula.gossip.phoenix.pubsub=Shop.PubSub", "spring.cloud.discovery.enabled=true" };
+
+	private static final Predicate<Object> REGISTRY = (bean) -> bean instanceof ObservationRegistry
+			|| bean instanceof MeterRegistry;
+
+	private static final Predicate<Object> MAPPER = (bean) -> bean instanceof ObjectMapper
+			|| (bean != null && bean.getClass().getName().equals("tools.jackson.databind.json.JsonMapper"));
+
+	private static final Executor NEW_THREAD = (task) -> new Thread(task).start();
 
 	private final Cluster cluster = Cluster.onLoopback();
 
@@ -73,26 +88,31 @@ class InjectionContractTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { GossipClusterService.class, GossipClusterBuilder.class, GossipMessageConverter.class,
-			ClusterEventPublisher.class, ReactiveClusterEventPublisher.class, ClusterCaches.class, Leadership.class,
-			ErlangRpc.class, PhoenixPubSub.class, DiscoveryClient.class, Registration.class, ServiceRegistry.class })
+	@ValueSource(classes = { GossipClusterService.class, GossipClusterBuilder.class,
+			ReactiveClusterEventPublisher.class, ClusterCaches.class, Leadership.class, DiscoveryClient.class,
+			Registration.class, ServiceRegistry.class })
 	void postProcessorThatNeedsABeanShouldCreateNoRegistryOrMapper(Class<?> type) {
-		assertThat(createdFor(type, Shop.class)).isEmpty();
+		assertThat(createdFor(type, Shop.class, REGISTRY.or(MAPPER))).isEmpty();
 	}
 
 	@ParameterizedTest
-	@ValueSource(
-			classes = { GossipClusterService.class, ClusterEventPublisher.class, ErlangRpc.class, PhoenixPubSub.class })
-	void postProcessorThatNeedsABeanShouldNotCreateTheMapperOfTheApplicationsConverter(Class<?> type) {
-		assertThat(createdFor(type, OwnConverter.class)).isEmpty();
+	@ValueSource(classes = { GossipMessageConverter.class, ClusterEventPublisher.class, ErlangRpc.class,
+			PhoenixPubSub.class })
+	void postProcessorThatNeedsAConvertingBeanShouldCreateNoRegistry(Class<?> type) {
+		assertThat(createdFor(type, Shop.class, REGISTRY)).isEmpty();
 	}
 
-	private List<String> createdFor(Class<?> type, Class<?> application) {
+	@Test
+	void postProcessorThatNeedsTheServiceShouldNotCreateTheMapperOfTheApplicationsConverter() {
+		assertThat(createdFor(GossipClusterService.class, OwnConverter.class, REGISTRY.or(MAPPER))).isEmpty();
+	}
+
+	private List<String> createdFor(Class<?> type, Class<?> application, Predicate<Object> kind) {
 		List<String> created = new ArrayList<>();
 		ApplicationContext context = this.cluster.start(application, inPostProcessor((beans) -> {
 			beans.getBean(type);
 			Stream.of(beans.getSingletonNames())
-				.filter((name) -> isRegistryOrMapper(beans.getSingleton(name)))
+				.filter((name) -> kind.test(beans.getSingleton(name)))
 				.forEach(created::add);
 		}), FEATURES);
 		if (created.isEmpty()) {
@@ -101,9 +121,22 @@ class InjectionContractTests {
 		return created;
 	}
 
-	private static boolean isRegistryOrMapper(Object bean) {
-		return bean instanceof ObservationRegistry || bean instanceof MeterRegistry || bean instanceof ObjectMapper
-				|| (bean != null && bean.getClass().getName().equals("tools.jackson.databind.json.JsonMapper"));
+	/**
+	 * A mapper that another thread creates can miss modules, and then writes other
+	 * values.
+	 */
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void mapperShouldBeCreatedOnTheStartUpThreadAlthoughAnotherPublishesFirst(boolean postProcessor) {
+		List<Thread> creators = new CopyOnWriteArrayList<>();
+		Consumer<ConfigurableListableBeanFactory> code = (beans) -> publishOnAnotherThread(
+				beans.getBean(ClusterEventPublisher.class));
+		this.cluster.start(Shop.class, (postProcessor ? inPostProcessor(code) : inBean(code))
+			.andThen((beans) -> beans.registerBean(GossipMessageConverter.class, () -> {
+				creators.add(Thread.currentThread());
+				return new Jackson2MessageConverter(null);
+			})));
+		assertThat(creators).containsExactly(Thread.currentThread());
 	}
 
 	@Test
@@ -200,11 +233,82 @@ class InjectionContractTests {
 	@ValueSource(classes = { Shop.class, Tagging.class })
 	void servletFilterShouldBeAbleToPublishOnAnotherThread(Class<?> application) {
 		ApplicationContext receiver = this.cluster.start(Shop.class);
-		ApplicationContext context = startWithFilter(application, (events) -> assertThat(
-				CompletableFuture.runAsync(() -> events.publish(new Price("book")), (task) -> new Thread(task).start()))
-			.succeedsWithin(Duration.ofSeconds(20)));
+		ApplicationContext context = startWithFilter(application, InjectionContractTests::publishOnAnotherThread);
 		assertReceived(receiver, "book");
 		assertObservationsBecomeMeters(context);
+	}
+
+	@Test
+	void eventThatAServletFilterPublishesOnAnotherThreadShouldBeObserved() {
+		ApplicationContext context = startWithFilter(Shop.class, InjectionContractTests::publishOnAnotherThread);
+		assertThat(context.getBean(MeterRegistry.class).get("macula.gossip.event.publish").timer().count()).isOne();
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Shop.class, OwnConverter.class, Tagging.class })
+	void postProcessorShouldBeAbleToPublishOnAnotherThread(Class<?> application) {
+		ApplicationContext receiver = this.cluster.start(Shop.class);
+		ApplicationContext context = this.cluster.start(application,
+				inPostProcessor((beans) -> publishOnAnotherThread(beans.getBean(ClusterEventPublisher.class))));
+		assertReceived(receiver, "book");
+		assertObservationsBecomeMeters(context);
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Serializers.class, Signing.class })
+	void postProcessorShouldBeAbleToUseTheBeansThatTheConverterNeeds(Class<?> application) {
+		ApplicationContext receiver = this.cluster.start(Shop.class);
+		this.cluster.start(application,
+				inPostProcessor((beans) -> beans.getBean(ClusterEventPublisher.class).publish(new Price("book"))));
+		assertReceived(receiver, "book from default");
+	}
+
+	/**
+	 * Spring locks strictly for such a thread. The event is for another application,
+	 * because Spring could not create its local listeners either.
+	 */
+	@Test
+	void beanShouldBeAbleToPublishOnAThreadOfThePoolThatStartsTheApplication() {
+		ApplicationContext receiver = this.cluster.start(Shop.class, "spring.application.name=billing");
+		ExecutorService pool = Executors.newCachedThreadPool();
+		try {
+			assertThat(
+					pool.submit(() -> this.cluster.start(Shop.class, inBean((beans) -> publishToBilling(beans, pool)))))
+				.succeedsWithin(Duration.ofSeconds(60));
+		}
+		finally {
+			pool.shutdown();
+		}
+		assertReceived(receiver, "book");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void withStrictLockingABeanShouldBeAbleToPublishOnAnotherThread(boolean postProcessor) {
+		ApplicationContext receiver = this.cluster.start(Shop.class, "spring.application.name=billing");
+		Consumer<ConfigurableListableBeanFactory> code = (beans) -> publishToBilling(beans, NEW_THREAD);
+		SpringProperties.setFlag("spring.locking.strict");
+		try {
+			assertObservationsBecomeMeters(
+					this.cluster.start(Shop.class, postProcessor ? inPostProcessor(code) : inBean(code)));
+		}
+		finally {
+			SpringProperties.setProperty("spring.locking.strict", null);
+		}
+		assertReceived(receiver, "book");
+	}
+
+	private static void publishOnAnotherThread(ClusterEventPublisher events) {
+		runAndWait(() -> events.publish(new Price("book")), NEW_THREAD);
+	}
+
+	private static void publishToBilling(ConfigurableListableBeanFactory beans, Executor executor) {
+		ClusterEventPublisher events = beans.getBean(ClusterEventPublisher.class);
+		runAndWait(() -> events.publish(new Price("book"), EventTarget.application("billing")), executor);
+	}
+
+	private static void runAndWait(Runnable task, Executor executor) {
+		assertThat(CompletableFuture.runAsync(task, executor)).succeedsWithin(Duration.ofSeconds(20));
 	}
 
 	@ParameterizedTest
@@ -249,6 +353,13 @@ class InjectionContractTests {
 			code.accept(context.getBeanFactory());
 			return new BeanPostProcessor() {
 			};
+		});
+	}
+
+	private static Consumer<GenericApplicationContext> inBean(Consumer<ConfigurableListableBeanFactory> code) {
+		return (context) -> context.registerBean(Price.class, () -> {
+			code.accept(context.getBeanFactory());
+			return new Price("bean");
 		});
 	}
 
