@@ -140,7 +140,7 @@ class AdmissionAttackTests {
 
 	@Test
 	void dialShouldUseOnlyTheCookieThatSignedTheChallengeResponse() throws Exception {
-		victimRotatingItsCookie().start();
+		startVictimRotatingItsCookie();
 		try (ServerSocket server = this.script.listenAs("evil"); DatagramChannel evil = Loopback.openSender()) {
 			ChallengeFormat old = new ChallengeFormat(List.of(ChallengeFormat.key("", "old")));
 			Thread responder = new Thread(() -> announceAndRespond(evil, old, server.getLocalPort()), "evil");
@@ -156,9 +156,7 @@ class AdmissionAttackTests {
 
 	@Test
 	void redialShouldUseOnlyTheOldCookieWhenThePreviousLinkUsedThatCookie() throws Exception {
-		GossipClusterService victim = victimRotatingItsCookie();
-		victim.start();
-		await().until(() -> victim.getAnnouncementCount(AnnouncementResult.SENT) > 0);
+		GossipClusterService victim = startVictimRotatingItsCookie();
 		try (ServerSocket server = this.script.listenAs("evil")) {
 			Socket link = this.script.link(this.script.portOf("victim"), EVIL.value(), "old");
 			await().until(() -> victim.getConnected().contains(EVIL));
@@ -201,8 +199,8 @@ class AdmissionAttackTests {
 			.write(ByteBuffer.allocate(Integer.BYTES + frame.length).putInt(frame.length).put(frame).array());
 	}
 
-	private GossipClusterService victimRotatingItsCookie() {
-		return node("victim@127.0.0.1", (builder) -> builder.listener(this.recorder).links((links) -> {
+	private GossipClusterService startVictimRotatingItsCookie() {
+		return startVictim((builder) -> builder.links((links) -> {
 			links.setCookie("new");
 			links.setAcceptedCookies(List.of("old"));
 		}));
