@@ -156,6 +156,18 @@ class LoadContractTests {
 		assertOneLeader(this.sender, this.receiver);
 	}
 
+	@ParameterizedTest
+	@EnumSource
+	void atTheLimitOnCallsAHandoverShouldNotWaitForANewNonCandidate(Side side) {
+		begin(Load.PENDING_CALLS, side);
+		Instance nonCandidate = start("macula.gossip.leader.candidate=false");
+		this.cluster.awaitLinks();
+		this.sender.leadership().yield();
+		eventually(() -> assertThat(this.receiver.leadership().isLeader()).isTrue());
+		assertOneLeader(this.sender, this.receiver, nonCandidate);
+		assertStillLinked();
+	}
+
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void atTheLimitOnCallsAStopShouldNotWaitForANodeWithoutTheFeature(CapturedOutput output) {
@@ -212,7 +224,7 @@ class LoadContractTests {
 		});
 	}
 
-	private Instance start() {
+	private Instance start(String... properties) {
 		ThreadShortage threads = new ThreadShortage();
 		GossipClusterBuilderCustomizer linkThreads = (builder) -> builder.threads(threads);
 		SpringApplicationBuilder application = this.cluster
@@ -220,7 +232,8 @@ class LoadContractTests {
 					(beans) -> beans.registerBean(GossipClusterBuilderCustomizer.class, () -> linkThreads))
 			.profiles("candidate")
 			.properties("macula.gossip.cache.names=prices", "spring.cache.cache-names=prices",
-					"macula.gossip.drain.timeout=200ms", "spring.lifecycle.timeout-per-shutdown-phase=1s");
+					"macula.gossip.drain.timeout=200ms", "spring.lifecycle.timeout-per-shutdown-phase=1s")
+			.properties(properties);
 		return new Instance(Cluster.withThreads(threads, application::run), threads);
 	}
 
