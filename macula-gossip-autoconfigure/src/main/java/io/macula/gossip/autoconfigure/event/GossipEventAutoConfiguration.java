@@ -86,7 +86,7 @@ public final class GossipEventAutoConfiguration {
 			ObjectProvider<ObservationRegistry> observations) {
 		return new BroadcastEventPublisher(broadcast, collector.types(), lateBeans.converter(),
 				ContextTree.publisherOf(context), ApplicationName.of(context.getEnvironment()),
-				lateBeans.registryForAnyThread(() -> observations.getIfUnique(() -> ObservationRegistry.NOOP)),
+				lateBeans.registry(() -> observations.getIfUnique(() -> ObservationRegistry.NOOP)),
 				Transactions.areReactive(context));
 	}
 

@@ -1,5 +1,6 @@
 package io.macula.gossip.autoconfigure.lifecycle;
 
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
@@ -16,19 +17,18 @@ import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.support.AbstractApplicationContext;
-import org.springframework.core.SpringProperties;
+import org.springframework.util.ClassUtils;
 
 /**
  * Looks up the application's registry, mapper and converter. They may need the starter's
  * beans themselves, and a post-processor that needs those must not create the registry
  * before Spring Boot can configure it.
  * <p>
- * The registry is looked up on first use. The converter and its mapper are looked up with
- * the first bean that can use them, unless they need that bean. Otherwise another thread
- * could be the first to use them: it would wait for the bean factory's lock, or miss
- * modules because it has another class loader or cannot get the lock.
+ * Each is looked up with the first bean that can use it, unless it needs that bean.
+ * Otherwise another thread could be the first to use it: it would wait for the bean
+ * factory's lock, or miss modules and handlers because it has another class loader or
+ * cannot get the lock.
  * <p>
  * What is still open is resolved once the singletons exist, or when the node starts
  * before that. So no look-up is left for the node's threads, an event loop or a closing
@@ -39,6 +39,11 @@ import org.springframework.core.SpringProperties;
 public class LateBeans implements SmartInitializingSingleton {
 
 	private static final Log logger = LogFactory.getLog(LateBeans.class);
+
+	/** What Spring Boot 3 and 4 apply to each meter registry. */
+	private static final List<String> METER_SETTINGS = List.of("io.micrometer.core.instrument.config.MeterFilter",
+			"org.springframework.boot.actuate.autoconfigure.metrics.MeterRegistryCustomizer",
+			"org.springframework.boot.micrometer.metrics.autoconfigure.MeterRegistryCustomizer");
 
 	private final Queue<LookUp<?>> open = new ConcurrentLinkedQueue<>();
 
@@ -51,6 +56,8 @@ public class LateBeans implements SmartInitializingSingleton {
 	private final GossipMessageConverter messageConverter;
 
 	private final Thread startUpThread = Thread.currentThread();
+
+	private volatile boolean singletonsExist;
 
 	/**
 	 * Among several converters, Spring chooses by the parameter's name.
@@ -113,27 +120,34 @@ public class LateBeans implements SmartInitializingSingleton {
 	}
 
 	/**
-	 * Defer the look-up of a registry.
+	 * Look up a registry now if the post-processors exist and it is possible, and
+	 * otherwise later.
 	 * @return gives a registry that records nothing while the real one cannot be created
 	 */
 	public Supplier<ObservationRegistry> registry(Supplier<ObservationRegistry> finder) {
-		LookUp<ObservationRegistry> lookUp = new LookUp<>(finder);
+		LookUp<ObservationRegistry> lookUp = new LookUp<>(() -> {
+			createMeterSettings();
+			return finder.get();
+		});
 		this.registries.add(lookUp);
+		if (hasPostProcessors()) {
+			tryToResolve(lookUp);
+		}
 		return () -> (lookUp.resolved || (mayCreateRegistry() && tryToResolve(lookUp))) ? lookUp.get()
 				: ObservationRegistry.NOOP;
 	}
 
 	/**
-	 * Like {@link #registry}, for a bean that any thread can use before the node starts.
-	 * If another thread might not be able to create the registry, look it up now, unless
-	 * post-processors are still being created.
+	 * If one of them needs the bean that is being created, fail before a meter registry
+	 * exists. Spring would abandon that registry without stopping its thread.
 	 */
-	public Supplier<ObservationRegistry> registryForAnyThread(Supplier<ObservationRegistry> finder) {
-		Supplier<ObservationRegistry> registry = registry(finder);
-		if (!isLenientPhase() || !poolOf(this.startUpThread).equals(this.startUpThread.getName())) {
-			registry.get();
+	private void createMeterSettings() {
+		ClassLoader loader = this.beans.getBeanClassLoader();
+		for (String type : METER_SETTINGS) {
+			if (ClassUtils.isPresent(type, loader)) {
+				this.beans.getBeanProvider(ClassUtils.resolveClassName(type, loader)).stream().toList();
+			}
 		}
-		return registry;
 	}
 
 	@Override
@@ -143,6 +157,7 @@ public class LateBeans implements SmartInitializingSingleton {
 			lookUp.get();
 		}
 		this.registries.forEach(LookUp::get);
+		this.singletonsExist = true;
 	}
 
 	/**
@@ -160,26 +175,7 @@ public class LateBeans implements SmartInitializingSingleton {
 	}
 
 	private boolean mayCreateRegistry() {
-		return hasPostProcessors() && (Thread.currentThread() == this.startUpThread || locksLeniently());
-	}
-
-	/**
-	 * Return whether this thread can create a bean while the start-up thread holds the
-	 * lock, and perhaps waits for it. Spring allows that only for ordinary singletons,
-	 * and not for a thread of the same pool.
-	 */
-	private boolean locksLeniently() {
-		return isLenientPhase() && !poolOf(Thread.currentThread()).equals(poolOf(this.startUpThread));
-	}
-
-	private boolean isLenientPhase() {
-		return this.beans.isConfigurationFrozen()
-				&& !SpringProperties.getFlag(DefaultListableBeanFactory.STRICT_LOCKING_PROPERTY_NAME);
-	}
-
-	private static String poolOf(Thread thread) {
-		String name = thread.getName();
-		return name.contains("-") ? name.substring(0, name.lastIndexOf('-')) : name;
+		return this.singletonsExist || (hasPostProcessors() && Thread.currentThread() == this.startUpThread);
 	}
 
 	/**

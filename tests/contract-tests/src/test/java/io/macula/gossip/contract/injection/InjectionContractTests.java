@@ -31,8 +31,10 @@ import io.macula.gossip.service.GossipClusterBuilder;
 import io.micrometer.common.KeyValue;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.config.MeterFilter;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationFilter;
 import io.micrometer.observation.ObservationRegistry;
@@ -63,9 +65,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
- * Tests that creating a bean of the starter creates no registry of the application, and a
- * mapper only if the bean can use it at once. The starter still uses both from its first
- * message to its last.
+ * Tests that a post-processor that needs a bean of the starter creates no registry of the
+ * application, and a mapper only if the bean can use it at once. The starter still uses
+ * both from its first message to its last.
  */
 class InjectionContractTests {
 
@@ -137,6 +139,62 @@ class InjectionContractTests {
 				return new Jackson2MessageConverter(null);
 			})));
 		assertThat(creators).containsExactly(Thread.currentThread());
+	}
+
+	/**
+	 * Another thread can have another class loader, and can miss a handler. Spring's
+	 * locking depends on the name of the start-up thread.
+	 */
+	@ParameterizedTest
+	@ValueSource(strings = { "main", "pool-1" })
+	void registryShouldBeCreatedOnTheStartUpThreadAlthoughAnotherPublishesFirst(String startUpThread) {
+		List<String> creators = new CopyOnWriteArrayList<>();
+		Consumer<GenericApplicationContext> application = inBean(
+				(beans) -> publishOnAnotherThread(beans.getBean(ClusterEventPublisher.class)))
+			.andThen((beans) -> beans.registerBean(ObservationFilter.class, () -> {
+				creators.add(Thread.currentThread().getName());
+				return (context) -> context;
+			}));
+		assertThat(CompletableFuture.runAsync(() -> this.cluster.start(Shop.class, application),
+				(task) -> new Thread(task, startUpThread).start()))
+			.succeedsWithin(Duration.ofSeconds(60));
+		assertThat(creators).containsExactly(startUpThread);
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { GossipClusterService.class, ClusterEventPublisher.class })
+	void beanThatNeedsOursShouldBeAbleToCountOnTheGlobalRegistry(Class<?> type) {
+		String name = "loaded." + type.getSimpleName();
+		try {
+			ApplicationContext context = this.cluster.start(Shop.class, inBean((beans) -> {
+				beans.getBean(type);
+				Metrics.counter(name).increment(5);
+			}), "management.metrics.use-global-registry=true");
+			assertThat(context.getBean(MeterRegistry.class).get(name).counter().count()).isEqualTo(5);
+		}
+		finally {
+			Metrics.globalRegistry.remove(Metrics.counter(name));
+		}
+	}
+
+	/**
+	 * Spring does not close a bean whose creation has failed, and a registry can have a
+	 * thread.
+	 */
+	@ParameterizedTest
+	@ValueSource(classes = { GossipClusterService.class, ClusterEventPublisher.class, MeterFilter.class,
+			MeterRegistry.class, ObservationRegistry.class })
+	void meterFilterThatUsesTheServiceShouldLeaveNoAbandonedRegistry(Class<?> first) {
+		List<MeterRegistry> created = new CopyOnWriteArrayList<>();
+		ApplicationContext context = this.cluster.start(Tagging.class, inBean((beans) -> beans.getBeansOfType(first))
+			.andThen((beans) -> beans.registerBean(MeterRegistry.class, () -> {
+				created.add(new SimpleMeterRegistry());
+				return created.get(created.size() - 1);
+			})));
+		context.getBean(ClusterEventPublisher.class).publish(new Price("book"));
+		assertThat(created).hasSize(1);
+		assertThat(created.get(0).get("macula.gossip.event.publish").timer().getId().getTags())
+			.contains(Tag.of("common", "default"), Tag.of("observed", "default"));
 	}
 
 	@Test
