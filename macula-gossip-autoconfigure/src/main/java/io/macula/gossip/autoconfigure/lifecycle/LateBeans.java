@@ -1,6 +1,5 @@
 package io.macula.gossip.autoconfigure.lifecycle;
 
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
@@ -18,7 +17,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.support.AbstractApplicationContext;
-import org.springframework.util.ClassUtils;
 
 /**
  * Looks up the application's registry, mapper and converter. They may need the starter's
@@ -39,11 +37,6 @@ import org.springframework.util.ClassUtils;
 public class LateBeans implements SmartInitializingSingleton {
 
 	private static final Log logger = LogFactory.getLog(LateBeans.class);
-
-	/** What Spring Boot 3 and 4 apply to each meter registry. */
-	private static final List<String> METER_SETTINGS = List.of("io.micrometer.core.instrument.config.MeterFilter",
-			"org.springframework.boot.actuate.autoconfigure.metrics.MeterRegistryCustomizer",
-			"org.springframework.boot.micrometer.metrics.autoconfigure.MeterRegistryCustomizer");
 
 	private final Queue<LookUp<?>> open = new ConcurrentLinkedQueue<>();
 
@@ -125,29 +118,13 @@ public class LateBeans implements SmartInitializingSingleton {
 	 * @return gives a registry that records nothing while the real one cannot be created
 	 */
 	public Supplier<ObservationRegistry> registry(Supplier<ObservationRegistry> finder) {
-		LookUp<ObservationRegistry> lookUp = new LookUp<>(() -> {
-			createMeterSettings();
-			return finder.get();
-		});
+		LookUp<ObservationRegistry> lookUp = new LookUp<>(finder);
 		this.registries.add(lookUp);
 		if (hasPostProcessors()) {
 			tryToResolve(lookUp);
 		}
 		return () -> (lookUp.resolved || (mayCreateRegistry() && tryToResolve(lookUp))) ? lookUp.get()
 				: ObservationRegistry.NOOP;
-	}
-
-	/**
-	 * If one of them needs the bean that is being created, fail before a meter registry
-	 * exists. Spring would abandon that registry without stopping its thread.
-	 */
-	private void createMeterSettings() {
-		ClassLoader loader = this.beans.getBeanClassLoader();
-		for (String type : METER_SETTINGS) {
-			if (ClassUtils.isPresent(type, loader)) {
-				this.beans.getBeanProvider(ClassUtils.resolveClassName(type, loader)).stream().toList();
-			}
-		}
 	}
 
 	@Override

@@ -34,7 +34,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.config.MeterFilter;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationFilter;
 import io.micrometer.observation.ObservationRegistry;
@@ -177,24 +176,29 @@ class InjectionContractTests {
 		}
 	}
 
-	/**
-	 * Spring does not close a bean whose creation has failed, and a registry can have a
-	 * thread.
-	 */
 	@ParameterizedTest
 	@ValueSource(classes = { GossipClusterService.class, ClusterEventPublisher.class, MeterFilter.class,
 			MeterRegistry.class, ObservationRegistry.class })
-	void meterFilterThatUsesTheServiceShouldLeaveNoAbandonedRegistry(Class<?> first) {
-		List<MeterRegistry> created = new CopyOnWriteArrayList<>();
-		ApplicationContext context = this.cluster.start(Tagging.class, inBean((beans) -> beans.getBeansOfType(first))
-			.andThen((beans) -> beans.registerBean(MeterRegistry.class, () -> {
-				created.add(new SimpleMeterRegistry());
-				return created.get(created.size() - 1);
-			})));
+	void filtersThatUseTheServiceShouldTagTheMetersWhicheverBeanIsFirst(Class<?> first) {
+		assertTagged(
+				this.cluster.start(Tagging.class, inBean((beans) -> beans.getBeanProvider(first).stream().toList())));
+	}
+
+	/**
+	 * Spring resolves this cycle only if it begins with the registry.
+	 */
+	@Test
+	void withCircularReferencesAMeterFilterShouldBeAbleToNeedTheRegistry() {
+		ApplicationContext context = this.cluster.start(Shop.class,
+				inBean((beans) -> beans.getBean(ClusterEventPublisher.class))
+					.andThen((beans) -> beans.registerBean(MeterFilter.class, () -> {
+						beans.getBean(MeterRegistry.class);
+						return MeterFilter.commonTags(List.of(Tag.of("shop", "books")));
+					})),
+				"spring.main.allow-circular-references=true");
 		context.getBean(ClusterEventPublisher.class).publish(new Price("book"));
-		assertThat(created).hasSize(1);
-		assertThat(created.get(0).get("macula.gossip.event.publish").timer().getId().getTags())
-			.contains(Tag.of("common", "default"), Tag.of("observed", "default"));
+		assertThat(context.getBean(MeterRegistry.class).get("macula.gossip.event.publish").timer().getId().getTags())
+			.contains(Tag.of("shop", "books"));
 	}
 
 	@Test
@@ -211,7 +215,10 @@ class InjectionContractTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void filtersThatUseTheServiceShouldTagTheMeters(boolean lazy) {
-		ApplicationContext context = this.cluster.start(Tagging.class, "spring.main.lazy-initialization=" + lazy);
+		assertTagged(this.cluster.start(Tagging.class, "spring.main.lazy-initialization=" + lazy));
+	}
+
+	private static void assertTagged(ApplicationContext context) {
 		MeterRegistry meters = context.getBean(MeterRegistry.class);
 		context.getBean(ClusterEventPublisher.class).publish(new Price("book"));
 		assertThat(meters.get("macula.gossip.event.publish").timer().getId().getTags())
