@@ -2,7 +2,9 @@ package io.macula.gossip.autoconfigure.lifecycle;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.Internal;
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.support.AbstractApplicationContext;
 
@@ -123,8 +126,14 @@ public class LateBeans implements SmartInitializingSingleton {
 		if (hasPostProcessors()) {
 			tryToResolve(lookUp);
 		}
-		return () -> (lookUp.resolved || (mayCreateRegistry() && tryToResolve(lookUp))) ? lookUp.get()
-				: ObservationRegistry.NOOP;
+		AtomicBoolean tried = new AtomicBoolean();
+		return () -> {
+			// Only once during start-up, because a failure can discard a meter registry
+			if (!lookUp.resolved && (this.singletonsExist || (mayCreateRegistry() && !tried.getAndSet(true)))) {
+				tryToResolve(lookUp);
+			}
+			return lookUp.resolved ? lookUp.get() : ObservationRegistry.NOOP;
+		};
 	}
 
 	@Override
@@ -140,26 +149,37 @@ public class LateBeans implements SmartInitializingSingleton {
 	/**
 	 * Resolve what messages need, because the node is about to start. Its threads would
 	 * wait for the bean factory's lock, while the thread that has the lock may wait for a
-	 * response.
+	 * response. Another thread that starts the node would wait in the same way, so it
+	 * resolves nothing during start-up.
 	 */
 	public void beforeStart() {
+		if (!mayCreateBeans()) {
+			return;
+		}
 		// The second pass has the mapper of the converter that the first has created
 		this.open.forEach(LateBeans::tryToResolve);
 		this.open.forEach(LateBeans::tryToResolve);
-		if (mayCreateRegistry()) {
+		if (hasPostProcessors()) {
 			this.registries.forEach(LateBeans::tryToResolve);
 		}
 	}
 
+	private boolean mayCreateBeans() {
+		return this.singletonsExist || Thread.currentThread() == this.startUpThread;
+	}
+
 	private boolean mayCreateRegistry() {
-		return this.singletonsExist || (hasPostProcessors() && Thread.currentThread() == this.startUpThread);
+		return mayCreateBeans() && hasPostProcessors();
 	}
 
 	/**
-	 * Spring creates the multicaster just after it has registered the post-processors.
+	 * Spring registers the last post-processors as soon as all exist. It then creates the
+	 * message source and the multicaster, which may need the starter's beans too.
 	 */
 	private boolean hasPostProcessors() {
-		return this.beans.containsSingleton(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME);
+		return this.beans.containsSingleton(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME)
+				|| Stream.of(this.beans.getBeanNamesForType(BeanPostProcessor.class, true, false))
+					.allMatch(this.beans::containsSingleton);
 	}
 
 	private static boolean tryToResolve(LookUp<?> lookUp) {

@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.config.MeterFilter;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationFilter;
 import io.micrometer.observation.ObservationRegistry;
@@ -45,7 +47,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -209,6 +213,58 @@ class InjectionContractTests {
 			beans.getBean(ClusterEventPublisher.class).publish(new Price("early"));
 		}));
 		assertReceived(receiver, "early");
+		assertObservationsBecomeMeters(context);
+	}
+
+	/**
+	 * Spring creates these two after the post-processors, but before all other beans.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "messageSource, org.springframework.context.support.StaticMessageSource",
+			"applicationEventMulticaster, org.springframework.context.event.SimpleApplicationEventMulticaster" })
+	<T> void whenABeanOfTheContextNeedsThePublisherAnotherThreadsEventShouldBeObserved(String name, Class<T> type) {
+		ApplicationContext context = this.cluster.start(Shop.class,
+				inBean((beans) -> publishOnAnotherThread(beans.getBean(ClusterEventPublisher.class)))
+					.andThen((beans) -> beans.registerBean(name, type, () -> {
+						beans.getBean(ClusterEventPublisher.class);
+						return BeanUtils.instantiateClass(type);
+					})));
+		assertThat(context.getBean(MeterRegistry.class).get("macula.gossip.event.publish").timer().count()).isOne();
+	}
+
+	@Test
+	void eventsOfAMeterFilterShouldNotEachCreateAMeterRegistry() {
+		AtomicInteger created = new AtomicInteger();
+		ApplicationContext context = this.cluster.start(Shop.class,
+				inPostProcessor((beans) -> beans.getBean(ClusterEventPublisher.class)).andThen((beans) -> {
+					beans.registerBean(MeterFilter.class, () -> {
+						for (int i = 0; i < 20; i++) {
+							publishToBilling(beans.getBeanFactory(), Runnable::run);
+						}
+						return MeterFilter.accept();
+					});
+					beans.registerBean(SimpleMeterRegistry.class, () -> {
+						created.incrementAndGet();
+						return new SimpleMeterRegistry();
+					});
+				}));
+		assertThat(created).as("the registry, and one that a failed attempt discards").hasValueBetween(1, 2);
+		assertObservationsBecomeMeters(context);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void whenAPostProcessorNeedsTheServiceAnotherThreadShouldBeAbleToStartIt(boolean forAFilter) {
+		ApplicationContext receiver = this.cluster.start(Shop.class);
+		Consumer<ListableBeanFactory> start = (beans) -> runAndWait(beans.getBean(GossipClusterService.class)::start,
+				NEW_THREAD);
+		Consumer<GenericApplicationContext> application = forAFilter
+				? inPostProcessor((beans) -> beans.getBean(GossipClusterService.class)).andThen(inFilter(start))
+				: inPostProcessor(start::accept);
+		ApplicationContext context = this.cluster.start(Shop.class, application,
+				"spring.main.web-application-type=servlet");
+		context.getBean(ClusterEventPublisher.class).publish(new Price("book"));
+		assertReceived(receiver, "book");
 		assertObservationsBecomeMeters(context);
 	}
 
@@ -385,10 +441,9 @@ class InjectionContractTests {
 	}
 
 	private ApplicationContext startWithFilter(Class<?> application, Consumer<ClusterEventPublisher> init) {
-		return this.cluster.start(application, (beans) -> beans.registerBean(Filter.class, () -> {
-			init.accept(beans.getBean(ClusterEventPublisher.class));
-			return (request, response, chain) -> chain.doFilter(request, response);
-		}), "spring.main.web-application-type=servlet");
+		return this.cluster.start(application,
+				inFilter((beans) -> init.accept(beans.getBean(ClusterEventPublisher.class))),
+				"spring.main.web-application-type=servlet");
 	}
 
 	@ParameterizedTest
@@ -425,6 +480,13 @@ class InjectionContractTests {
 		return (context) -> context.registerBean(Price.class, () -> {
 			code.accept(context.getBeanFactory());
 			return new Price("bean");
+		});
+	}
+
+	private static Consumer<GenericApplicationContext> inFilter(Consumer<ListableBeanFactory> code) {
+		return (context) -> context.registerBean(Filter.class, () -> {
+			code.accept(context);
+			return (request, response, chain) -> chain.doFilter(request, response);
 		});
 	}
 
