@@ -5,6 +5,7 @@ import java.util.Map;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.binding.PropertyChecks;
 import io.macula.gossip.autoconfigure.binding.RefreshCheck;
+import io.macula.gossip.autoconfigure.check.EarlyCreationCheck;
 import io.macula.gossip.autoconfigure.check.NoWebServerAdvice;
 import io.macula.gossip.autoconfigure.check.PreferredNetworkCheck;
 import io.macula.gossip.autoconfigure.check.StandaloneCheck;
@@ -30,6 +31,12 @@ class CheckConfiguration {
 	@Bean
 	static PropertyChecks gossipPropertyChecks(ConfigurableEnvironment environment) {
 		return new PropertyChecks(GossipProperties.class, environment);
+	}
+
+	@Bean
+	static BuilderPart gossipEarlyCreationCheck(ListableBeanFactory beans, Environment environment) {
+		return (builder) -> Advisory.check("the binding of the properties",
+				() -> EarlyCreationCheck.run(beans, environment));
 	}
 
 	/**

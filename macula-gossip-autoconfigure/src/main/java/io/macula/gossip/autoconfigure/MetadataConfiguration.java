@@ -14,13 +14,14 @@ import io.macula.gossip.autoconfigure.metadata.ConfiguredMetadata;
 import io.macula.gossip.autoconfigure.metadata.ServerMetadata;
 import io.macula.gossip.autoconfigure.metadata.WebServerMetadata;
 import io.macula.gossip.cloud.Rotation;
-import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.service.ServiceHooks;
 
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
@@ -28,30 +29,18 @@ import org.springframework.util.StringUtils;
  * What the node publishes: its application's name, the configured metadata, and its
  * servers while it is in rotation.
  */
-class MetadataConfiguration implements BuilderPart {
+@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+class MetadataConfiguration {
 
-	private final ApplicationContext context;
-
-	private final ConfiguredMetadata configured;
-
-	private final WebServerMetadata web;
-
-	private final Rotation rotation;
-
-	MetadataConfiguration(ApplicationContext context, ConfiguredMetadata configured, WebServerMetadata web,
+	@Bean
+	BuilderPart gossipMetadataPart(ApplicationContext context, ConfiguredMetadata configured, WebServerMetadata web,
 			Rotation rotation) {
-		this.context = context;
-		this.configured = configured;
-		this.web = web;
-		this.rotation = rotation;
-	}
-
-	@Override
-	public void addTo(GossipClusterBuilder builder) {
-		builder.applicationName(ApplicationName.of(this.context.getEnvironment()))
-			.metadata(this.configured::values)
-			.defaultMetadata(defaultMetadata(this.context, this.web));
-		ServiceHooks.filterMetadata(builder, this.rotation::filter);
+		return (builder) -> {
+			builder.applicationName(ApplicationName.of(context.getEnvironment()))
+				.metadata(configured::values)
+				.defaultMetadata(defaultMetadata(context, web));
+			ServiceHooks.filterMetadata(builder, rotation::filter);
+		};
 	}
 
 	private static Supplier<Map<String, String>> defaultMetadata(ApplicationContext context, WebServerMetadata web) {
@@ -69,18 +58,18 @@ class MetadataConfiguration implements BuilderPart {
 	}
 
 	@Bean
-	static ConfiguredMetadata gossipConfiguredMetadata(ApplicationContext context, GossipProperties properties) {
+	ConfiguredMetadata gossipConfiguredMetadata(ApplicationContext context, GossipProperties properties) {
 		return new ConfiguredMetadata(context, properties.getMetadata());
 	}
 
 	@Bean
-	static WebServerMetadata gossipWebServerMetadata(ApplicationContext context, GossipProperties properties) {
+	WebServerMetadata gossipWebServerMetadata(ApplicationContext context, GossipProperties properties) {
 		return new WebServerMetadata(context, properties.getDiscovery().getHost(), properties.getDiscovery().getPort(),
 				properties.getAdvertisedHost());
 	}
 
 	@Bean
-	static Rotation gossipRotation(ApplicationContext context, GossipProperties properties) {
+	Rotation gossipRotation(ApplicationContext context, GossipProperties properties) {
 		Set<Rotation.Reason> reasons = new HashSet<>();
 		if (!properties.getDiscovery().isRegister() || !Binder.get(context.getEnvironment())
 			.bind("spring.cloud.service-registry.auto-registration.enabled", Boolean.class)

@@ -39,6 +39,8 @@ import org.springframework.context.support.AbstractApplicationContext;
 @Internal
 public class LateBeans implements SmartInitializingSingleton {
 
+	static final String BEAN_NAME = "gossipLateBeans";
+
 	private static final Log logger = LogFactory.getLog(LateBeans.class);
 
 	private final Queue<LookUp<?>> open = new ConcurrentLinkedQueue<>();
@@ -55,9 +57,6 @@ public class LateBeans implements SmartInitializingSingleton {
 
 	private volatile boolean singletonsExist;
 
-	/**
-	 * Among several converters, Spring chooses by the parameter's name.
-	 */
 	LateBeans(ConfigurableListableBeanFactory beans, ObjectProvider<GossipMessageConverter> converter,
 			ObjectProvider<GossipMessageConverter> messageConverter) {
 		this.beans = beans;
@@ -78,7 +77,7 @@ public class LateBeans implements SmartInitializingSingleton {
 	private @Nullable GossipMessageConverter destroyedLater(@Nullable GossipMessageConverter converter) {
 		for (String name : this.beans.getBeanNamesForType(GossipMessageConverter.class, false, false)) {
 			if (converter != null && this.beans.getSingleton(name) == converter) {
-				this.beans.registerDependentBean(name, LateBeans.class.getName());
+				this.beans.registerDependentBean(name, BEAN_NAME);
 			}
 		}
 		return converter;

@@ -29,6 +29,7 @@ import io.macula.gossip.event.ReactiveClusterEventPublisher;
 import io.macula.gossip.json.Jackson2MessageConverter;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.service.GossipClusterBuilder;
+import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import io.micrometer.common.KeyValue;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -43,6 +44,7 @@ import jakarta.servlet.Filter;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,9 +52,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
@@ -266,6 +271,27 @@ class InjectionContractTests {
 		context.getBean(ClusterEventPublisher.class).publish(new Price("book"));
 		assertReceived(receiver, "book");
 		assertObservationsBecomeMeters(context);
+	}
+
+	/**
+	 * At that time Spring Boot binds no properties, and Spring injects no constructor.
+	 */
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	@ExtendWith(OutputCaptureExtension.class)
+	void serviceThatIsNeededBeforeBindingShouldStartAndWarn(boolean early, CapturedOutput output) {
+		ApplicationContext context = this.cluster.start(Shop.class, (beans) -> {
+			beans.registerBean(GossipClusterBuilderCustomizer.class, () -> (builder) -> builder.standalone(true));
+			beans.registerBean(GossipMessageConverter.class, () -> new Jackson2MessageConverter(null));
+			beans.registerBean(BeanFactoryPostProcessor.class, () -> (factory) -> {
+				if (early) {
+					factory.getBean(GossipClusterService.class);
+				}
+			});
+		});
+		assertThat(Cluster.service(context).isRunning()).isTrue();
+		assertThat(output.getAll().contains("The macula.gossip properties are ignored")).as("the warning")
+			.isEqualTo(early);
 	}
 
 	@ParameterizedTest
