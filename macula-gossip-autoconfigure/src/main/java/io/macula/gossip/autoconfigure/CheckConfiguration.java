@@ -35,8 +35,12 @@ class CheckConfiguration {
 
 	@Bean
 	static BuilderPart gossipEarlyCreationCheck(ListableBeanFactory beans, Environment environment) {
-		return (builder) -> Advisory.check("the binding of the properties",
-				() -> EarlyCreationCheck.run(beans, environment));
+		return (builder) -> Advisory.check("the binding of the properties", () -> {
+			// An application with a properties bean of its own may have filled it
+			if (beans.getBeanNamesForType(GossipProperties.class, true, false).length == 1) {
+				EarlyCreationCheck.run(beans, environment);
+			}
+		});
 	}
 
 	/**

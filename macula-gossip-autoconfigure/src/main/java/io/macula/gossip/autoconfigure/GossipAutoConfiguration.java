@@ -6,7 +6,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.autoconfigure.condition.OnGossipEnabled;
-import io.macula.gossip.autoconfigure.lifecycle.LateBeansConfiguration;
+import io.macula.gossip.autoconfigure.lifecycle.LateBeansRegistrar;
 import io.macula.gossip.concurrent.IsolatedThreads;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
@@ -31,7 +31,7 @@ import org.springframework.scheduling.TaskScheduler;
  * of a cluster. {@link PropertyMapping} passes the {@link GossipProperties} to a builder,
  * which builds the service. The other concerns are imported:
  * <ul>
- * <li>{@link LateBeansConfiguration}: when the mapper and the registry are looked up
+ * <li>{@link LateBeansRegistrar}: when the mapper and the registry are looked up
  * <li>{@link MetadataConfiguration}: what the node publishes about its application
  * <li>{@link LifecycleConfiguration}: readiness, membership events and shutdown
  * <li>{@link CheckConfiguration}: mistakes in the properties and the set-up
@@ -44,8 +44,8 @@ import org.springframework.scheduling.TaskScheduler;
 @Conditional(OnGossipEnabled.class)
 @EnableConfigurationProperties(GossipProperties.class)
 // This order is also that of the listeners that have none of their own
-@Import({ LateBeansConfiguration.class, MetadataConfiguration.class, LifecycleConfiguration.class,
-		CheckConfiguration.class, MessageConfiguration.class, NetworkConfiguration.class })
+@Import({ LateBeansRegistrar.class, MetadataConfiguration.class, LifecycleConfiguration.class, CheckConfiguration.class,
+		MessageConfiguration.class, NetworkConfiguration.class })
 public final class GossipAutoConfiguration {
 
 	private static final String THREAD_NAME_PREFIX = "gossip-";

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.autoconfigure.condition.OnGossipEnabled;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
-import io.macula.gossip.autoconfigure.lifecycle.LateBeansConfiguration;
+import io.macula.gossip.autoconfigure.lifecycle.LateBeansRegistrar;
 import io.macula.gossip.json.Jackson2MessageConverter;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ import org.springframework.context.annotation.Import;
 @AutoConfiguration(before = GossipJacksonAutoConfiguration.class)
 @ConditionalOnClass(ObjectMapper.class)
 @Conditional({ OnGossipEnabled.class, GossipJackson2AutoConfiguration.Jackson2Preferred.class })
-@Import(LateBeansConfiguration.class)
+@Import(LateBeansRegistrar.class)
 public final class GossipJackson2AutoConfiguration {
 
 	@Bean

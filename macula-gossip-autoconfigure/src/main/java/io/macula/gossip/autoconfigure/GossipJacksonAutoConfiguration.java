@@ -3,7 +3,7 @@ package io.macula.gossip.autoconfigure;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.autoconfigure.condition.OnGossipEnabled;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
-import io.macula.gossip.autoconfigure.lifecycle.LateBeansConfiguration;
+import io.macula.gossip.autoconfigure.lifecycle.LateBeansRegistrar;
 import io.macula.gossip.json.JacksonMessageConverter;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -23,7 +23,7 @@ import org.springframework.context.annotation.Import;
 @AutoConfiguration
 @ConditionalOnClass(JsonMapper.class)
 @Conditional(OnGossipEnabled.class)
-@Import(LateBeansConfiguration.class)
+@Import(LateBeansRegistrar.class)
 public final class GossipJacksonAutoConfiguration {
 
 	@Bean

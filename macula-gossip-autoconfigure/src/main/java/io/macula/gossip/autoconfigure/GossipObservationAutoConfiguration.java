@@ -3,7 +3,7 @@ package io.macula.gossip.autoconfigure;
 import io.macula.gossip.actuate.MessageObservations;
 import io.macula.gossip.autoconfigure.condition.OnGossipEnabled;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
-import io.macula.gossip.autoconfigure.lifecycle.LateBeansConfiguration;
+import io.macula.gossip.autoconfigure.lifecycle.LateBeansRegistrar;
 import io.macula.gossip.message.MessageObserver;
 import io.micrometer.observation.ObservationRegistry;
 
@@ -26,7 +26,7 @@ import org.springframework.context.annotation.Import;
 @ConditionalOnClass(ObservationRegistry.class)
 @ConditionalOnBean(ObservationRegistry.class)
 @Conditional(OnGossipEnabled.class)
-@Import(LateBeansConfiguration.class)
+@Import(LateBeansRegistrar.class)
 public final class GossipObservationAutoConfiguration {
 
 	@Bean

@@ -10,7 +10,7 @@ import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnStandaloneWithout;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
-import io.macula.gossip.autoconfigure.lifecycle.LateBeansConfiguration;
+import io.macula.gossip.autoconfigure.lifecycle.LateBeansRegistrar;
 import io.macula.gossip.beam.ErlangRpc;
 import io.macula.gossip.beam.GossipErlangRpc;
 import io.macula.gossip.beam.GossipPhoenixPubSub;
@@ -41,7 +41,7 @@ import org.springframework.context.annotation.Lazy;
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnBean(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
-@Import(LateBeansConfiguration.class)
+@Import(LateBeansRegistrar.class)
 public final class GossipBeamAutoConfiguration {
 
 	@Bean

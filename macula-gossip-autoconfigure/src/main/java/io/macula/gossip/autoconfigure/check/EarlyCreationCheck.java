@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesBindin
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.Environment;
 
 /**
@@ -41,11 +41,20 @@ public final class EarlyCreationCheck {
 
 	private static boolean hasProperties(Environment environment) {
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-			if (source.containsDescendantOf(PREFIX) == ConfigurationPropertyState.PRESENT) {
+			if (source instanceof IterableConfigurationPropertySource names
+					&& names.stream().anyMatch(EarlyCreationCheck::needsBinding)) {
 				return true;
 			}
 		}
 		return false;
+	}
+
+	/**
+	 * The conditions read the switches from the environment.
+	 */
+	private static boolean needsBinding(ConfigurationPropertyName name) {
+		return PREFIX.isAncestorOf(name)
+				&& !"enabled".equals(name.getLastElement(ConfigurationPropertyName.Form.UNIFORM));
 	}
 
 }

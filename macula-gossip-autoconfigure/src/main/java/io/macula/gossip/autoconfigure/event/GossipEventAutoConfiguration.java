@@ -5,7 +5,7 @@ import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.autoconfigure.lifecycle.ContextTree;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
-import io.macula.gossip.autoconfigure.lifecycle.LateBeansConfiguration;
+import io.macula.gossip.autoconfigure.lifecycle.LateBeansRegistrar;
 import io.macula.gossip.autoconfigure.metadata.ApplicationName;
 import io.macula.gossip.autoconfigure.scan.ApplicationMethods;
 import io.macula.gossip.broadcast.Broadcast;
@@ -42,7 +42,7 @@ import org.springframework.util.function.SingletonSupplier;
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnSingleCandidate(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
-@Import(LateBeansConfiguration.class)
+@Import(LateBeansRegistrar.class)
 public final class GossipEventAutoConfiguration {
 
 	@Bean

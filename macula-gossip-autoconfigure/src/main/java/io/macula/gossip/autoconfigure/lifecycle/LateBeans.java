@@ -57,6 +57,9 @@ public class LateBeans implements SmartInitializingSingleton {
 
 	private volatile boolean singletonsExist;
 
+	/**
+	 * Among several converters, Spring chooses by the parameter's name.
+	 */
 	LateBeans(ConfigurableListableBeanFactory beans, ObjectProvider<GossipMessageConverter> converter,
 			ObjectProvider<GossipMessageConverter> messageConverter) {
 		this.beans = beans;
@@ -94,11 +97,16 @@ public class LateBeans implements SmartInitializingSingleton {
 	/**
 	 * Return what stands for the converter of the service's messages. The service
 	 * converts nothing before it starts, so a post-processor that needs it creates no
-	 * mapper.
+	 * mapper. The look-up then follows the post-processors, before other beans can start
+	 * the service.
 	 */
 	public GossipMessageConverter messageConverter() {
 		if (hasPostProcessors()) {
 			this.open.forEach(LateBeans::tryToResolve);
+		}
+		else {
+			this.beans.addSingletonCallback(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME,
+					(multicaster) -> this.open.forEach(LateBeans::tryToResolve));
 		}
 		return this.messageConverter;
 	}

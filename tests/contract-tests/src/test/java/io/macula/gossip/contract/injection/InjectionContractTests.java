@@ -29,7 +29,6 @@ import io.macula.gossip.event.ReactiveClusterEventPublisher;
 import io.macula.gossip.json.Jackson2MessageConverter;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.service.GossipClusterBuilder;
-import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import io.micrometer.common.KeyValue;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -44,7 +43,6 @@ import jakarta.servlet.Filter;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,12 +50,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
@@ -273,25 +268,21 @@ class InjectionContractTests {
 		assertObservationsBecomeMeters(context);
 	}
 
-	/**
-	 * At that time Spring Boot binds no properties, and Spring injects no constructor.
-	 */
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	@ExtendWith(OutputCaptureExtension.class)
-	void serviceThatIsNeededBeforeBindingShouldStartAndWarn(boolean early, CapturedOutput output) {
-		ApplicationContext context = this.cluster.start(Shop.class, (beans) -> {
-			beans.registerBean(GossipClusterBuilderCustomizer.class, () -> (builder) -> builder.standalone(true));
-			beans.registerBean(GossipMessageConverter.class, () -> new Jackson2MessageConverter(null));
-			beans.registerBean(BeanFactoryPostProcessor.class, () -> (factory) -> {
-				if (early) {
-					factory.getBean(GossipClusterService.class);
-				}
-			});
-		});
-		assertThat(Cluster.service(context).isRunning()).isTrue();
-		assertThat(output.getAll().contains("The macula.gossip properties are ignored")).as("the warning")
-			.isEqualTo(early);
+	@Test
+	void whenAPostProcessorNeedsTheServiceAFiltersThreadShouldBeAbleToSendARecord() {
+		GossipClusterService other = Cluster.service(this.cluster.start(Shop.class));
+		CompletableFuture<Price> received = new CompletableFuture<>();
+		other.getMessenger().register("early", (message) -> received.complete(message.body(Price.class)));
+		this.cluster.start(Shop.class,
+				inPostProcessor((beans) -> beans.getBean(GossipClusterService.class)).andThen(inFilter((beans) -> {
+					GossipClusterService service = beans.getBean(GossipClusterService.class);
+					runAndWait(() -> {
+						service.start();
+						Awaitility.await().until(() -> service.getConnected().contains(other.getNodeName()));
+						service.getMessenger().send(other.getNodeName(), "early", new Price("book"));
+					}, NEW_THREAD);
+				})), "spring.main.web-application-type=servlet");
+		assertThat(received).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(new Price("book"));
 	}
 
 	@ParameterizedTest
