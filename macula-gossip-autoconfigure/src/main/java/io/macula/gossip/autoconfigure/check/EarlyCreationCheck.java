@@ -1,12 +1,11 @@
 package io.macula.gossip.autoconfigure.check;
 
 import io.macula.gossip.Internal;
+import io.macula.gossip.autoconfigure.lifecycle.PostProcessors;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.support.AbstractBeanFactory;
-import org.springframework.boot.context.properties.ConfigurationPropertiesBindingPostProcessor;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -27,16 +26,10 @@ public final class EarlyCreationCheck {
 	}
 
 	public static void run(BeanFactory beans, Environment environment) {
-		if (!bindsProperties(beans) && hasProperties(environment)) {
+		if (!PostProcessors.bindProperties(beans) && hasProperties(environment)) {
 			logger.warn(
 					"The macula.gossip properties are ignored, even a secret, because a BeanFactoryPostProcessor or a PriorityOrdered BeanPostProcessor needs the GossipClusterService. Inject it there with ObjectProvider, and get it after start-up.");
 		}
-	}
-
-	private static boolean bindsProperties(BeanFactory beans) {
-		return !(beans instanceof AbstractBeanFactory factory) || factory.getBeanPostProcessors()
-			.stream()
-			.anyMatch(ConfigurationPropertiesBindingPostProcessor.class::isInstance);
 	}
 
 	private static boolean hasProperties(Environment environment) {

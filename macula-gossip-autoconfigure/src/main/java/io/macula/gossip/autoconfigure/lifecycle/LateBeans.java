@@ -4,7 +4,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.Internal;
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.support.AbstractApplicationContext;
 
@@ -90,7 +88,7 @@ public class LateBeans implements SmartInitializingSingleton {
 	 * Return what stands for the converter of the integrations, if there is a unique one.
 	 */
 	public GossipMessageConverter converter() {
-		this.open.forEach(LateBeans::tryToResolve);
+		tryToResolveConversion();
 		return this.converter;
 	}
 
@@ -102,11 +100,11 @@ public class LateBeans implements SmartInitializingSingleton {
 	 */
 	public GossipMessageConverter messageConverter() {
 		if (hasPostProcessors()) {
-			this.open.forEach(LateBeans::tryToResolve);
+			tryToResolveConversion();
 		}
 		else {
 			this.beans.addSingletonCallback(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME,
-					(multicaster) -> this.open.forEach(LateBeans::tryToResolve));
+					(multicaster) -> tryToResolveConversion());
 		}
 		return this.messageConverter;
 	}
@@ -118,7 +116,9 @@ public class LateBeans implements SmartInitializingSingleton {
 	public <T extends @Nullable Object> Supplier<T> mapper(Supplier<T> finder) {
 		LookUp<T> lookUp = new LookUp<>(finder);
 		this.open.add(lookUp);
-		tryToResolve(lookUp);
+		if (mayCreateMapper()) {
+			tryToResolve(lookUp);
+		}
 		return lookUp;
 	}
 
@@ -164,11 +164,24 @@ public class LateBeans implements SmartInitializingSingleton {
 			return;
 		}
 		// The second pass has the mapper of the converter that the first has created
-		this.open.forEach(LateBeans::tryToResolve);
-		this.open.forEach(LateBeans::tryToResolve);
+		tryToResolveConversion();
+		tryToResolveConversion();
 		if (hasPostProcessors()) {
 			this.registries.forEach(LateBeans::tryToResolve);
 		}
+	}
+
+	private void tryToResolveConversion() {
+		if (mayCreateMapper()) {
+			this.open.forEach(LateBeans::tryToResolve);
+		}
+	}
+
+	/**
+	 * An earlier attempt, even a failed one, would make the mapper ignore its properties.
+	 */
+	private boolean mayCreateMapper() {
+		return PostProcessors.bindProperties(this.beans) || hasPostProcessors();
 	}
 
 	private boolean mayCreateBeans() {
@@ -179,14 +192,8 @@ public class LateBeans implements SmartInitializingSingleton {
 		return mayCreateBeans() && hasPostProcessors();
 	}
 
-	/**
-	 * Spring registers the last post-processors as soon as all exist. It then creates the
-	 * message source and the multicaster, which may need the starter's beans too.
-	 */
 	private boolean hasPostProcessors() {
-		return this.beans.containsSingleton(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME)
-				|| Stream.of(this.beans.getBeanNamesForType(BeanPostProcessor.class, true, false))
-					.allMatch(this.beans::containsSingleton);
+		return PostProcessors.areComplete(this.beans);
 	}
 
 	private static boolean tryToResolve(LookUp<?> lookUp) {

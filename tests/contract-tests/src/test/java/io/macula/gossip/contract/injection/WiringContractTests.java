@@ -6,6 +6,9 @@ import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.autoconfigure.beam.GossipBeamAutoConfiguration;
 import io.macula.gossip.autoconfigure.event.GossipEventAutoConfiguration;
+import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.contract.injection.InjectionContractTests.Price;
+import io.macula.gossip.contract.injection.InjectionContractTests.Shop;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.json.Jackson2MessageConverter;
 import io.macula.gossip.service.GossipClusterBuilder;
@@ -14,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -21,6 +25,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
@@ -62,6 +67,19 @@ class WiringContractTests {
 	void serviceThatIsNeededAfterBindingShouldNotWarn(CapturedOutput output) {
 		assertStarts(this.runner.withPropertyValues("macula.gossip.ttl=2"));
 		assertThat(output).doesNotContain(WARNING);
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { GossipClusterService.class, ClusterEventPublisher.class, GossipMessageConverter.class })
+	void beanThatIsNeededBeforeBindingShouldLeaveTheMapperItsProperties(Class<?> type) {
+		try (Cluster cluster = Cluster.onLoopback()) {
+			ApplicationContext context = cluster.start(Shop.class, (beans) -> {
+				beans.registerBean(GossipClusterBuilderCustomizer.class, () -> (builder) -> builder.standalone(true));
+				beans.registerBean(BeanFactoryPostProcessor.class, () -> (factory) -> factory.getBean(type));
+			}, "spring.jackson.property-naming-strategy=UPPER_CAMEL_CASE");
+			assertThat(context.getBean(GossipMessageConverter.class).write(new Price("book"))).asString()
+				.isEqualTo("{\"Item\":\"book\"}");
+		}
 	}
 
 	@Test
