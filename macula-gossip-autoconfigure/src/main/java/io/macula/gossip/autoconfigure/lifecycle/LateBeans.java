@@ -29,10 +29,10 @@ import org.springframework.context.support.AbstractApplicationContext;
  * factory's lock, or miss modules and handlers because it has another class loader or
  * cannot get the lock.
  * <p>
- * What is still open is resolved once the singletons exist, or when the node starts
- * before that. So no look-up is left for the node's threads, an event loop or a closing
- * context. Thread-safe, without a lock that a look-up could hold against the bean
- * factory's.
+ * What is still open is resolved once the singletons exist, so no look-up is left for an
+ * event loop or a closing context. If the start-up thread starts the node before that, it
+ * resolves what it can. Thread-safe, without a lock that a look-up could hold against the
+ * bean factory's.
  */
 @Internal
 public class LateBeans implements SmartInitializingSingleton {
