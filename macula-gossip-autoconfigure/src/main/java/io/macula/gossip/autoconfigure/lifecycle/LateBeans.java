@@ -1,49 +1,45 @@
 package io.macula.gossip.autoconfigure.lifecycle;
 
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.Internal;
+import io.macula.gossip.autoconfigure.lifecycle.LookUps.LookUp;
 import io.macula.gossip.support.DeferredConverter;
 import io.micrometer.observation.ObservationRegistry;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractAutowireCapableBeanFactory;
 import org.springframework.context.support.AbstractApplicationContext;
 
 /**
- * Looks up the application's registry, mapper and converter. They may need the starter's
- * beans themselves, and a post-processor that needs those must not create the registry
- * before Spring Boot can configure it.
- * <p>
- * Each is looked up with the first bean that can use it, unless it needs that bean.
- * Otherwise another thread could be the first to use it: it would wait for the bean
- * factory's lock, or miss modules and handlers because it has another class loader or
- * cannot get the lock.
- * <p>
- * What is still open is resolved once the singletons exist, so no look-up is left for an
- * event loop or a closing context. If the start-up thread starts the node before that, it
- * resolves what it can. Thread-safe, without a lock that a look-up could hold against the
- * bean factory's.
+ * Looks up the application's {@link ObservationRegistry}, Jackson mapper and converter,
+ * which may need the starter's beans themselves.
+ * <ol>
+ * <li>The registry is not created before the singletons exist. Until then it is used only
+ * if it is a finished singleton.
+ * <li>The mapper is created with the first bean that can use it, because another thread
+ * that used it first would wait for Spring's singleton lock. Only a cycle is tolerated.
+ * The node's start, a first use or the end of the singletons then resolves it.
+ * <li>Another failure is tolerated, and logged once, if circular references are allowed
+ * or the {@code ServletContext} may not exist yet. With circular references the order
+ * decides whether the application starts, so the registry is tried early too.
+ * </ol>
+ * Thread-safe, without a lock that a look-up could hold against Spring's.
  */
 @Internal
 public class LateBeans implements SmartInitializingSingleton {
 
 	static final String BEAN_NAME = "gossipLateBeans";
 
-	private static final Log logger = LogFactory.getLog(LateBeans.class);
+	private final LookUps conversion = new LookUps("the Jackson mapper or message converter");
 
-	private final Queue<LookUp<?>> open = new ConcurrentLinkedQueue<>();
-
-	private final Queue<LookUp<ObservationRegistry>> registries = new ConcurrentLinkedQueue<>();
+	private final LookUps registries = new LookUps("the ObservationRegistry");
 
 	private final ConfigurableListableBeanFactory beans;
 
@@ -67,9 +63,8 @@ public class LateBeans implements SmartInitializingSingleton {
 
 	@SuppressWarnings("NullAway") // JDK 17 does not read the core's type annotations
 	private GossipMessageConverter defer(ObjectProvider<GossipMessageConverter> provider) {
-		LookUp<@Nullable GossipMessageConverter> lookUp = new LookUp<>(() -> destroyedLater(provider.getIfUnique()));
-		this.open.add(lookUp);
-		return new DeferredConverter(lookUp);
+		return new DeferredConverter(
+				this.conversion.<@Nullable GossipMessageConverter>add(() -> destroyedLater(provider.getIfUnique())));
 	}
 
 	/**
@@ -88,7 +83,9 @@ public class LateBeans implements SmartInitializingSingleton {
 	 * Return what stands for the converter of the integrations, if there is a unique one.
 	 */
 	public GossipMessageConverter converter() {
-		tryToResolveConversion();
+		if (mayCreateMapper() && !this.conversion.hasCycle()) {
+			this.conversion.tryAll(this::tolerates);
+		}
 		return this.converter;
 	}
 
@@ -99,12 +96,12 @@ public class LateBeans implements SmartInitializingSingleton {
 	 * the service.
 	 */
 	public GossipMessageConverter messageConverter() {
-		if (hasPostProcessors()) {
-			tryToResolveConversion();
-		}
-		else {
+		if (!hasPostProcessors()) {
 			this.beans.addSingletonCallback(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME,
-					(multicaster) -> tryToResolveConversion());
+					(multicaster) -> this.conversion.tryAll((failure) -> true));
+		}
+		else if (!this.conversion.hasCycle()) {
+			this.conversion.tryAll(this::tolerates);
 		}
 		return this.messageConverter;
 	}
@@ -114,66 +111,54 @@ public class LateBeans implements SmartInitializingSingleton {
 	 * @return remembers the result
 	 */
 	public <T extends @Nullable Object> Supplier<T> mapper(Supplier<T> finder) {
-		LookUp<T> lookUp = new LookUp<>(finder);
-		this.open.add(lookUp);
-		if (mayCreateMapper()) {
-			tryToResolve(lookUp);
+		LookUp<T> lookUp = this.conversion.add(finder);
+		if (mayCreateMapper() && !this.conversion.hasCycle()) {
+			lookUp.tryToResolve(this::tolerates);
 		}
 		return lookUp;
 	}
 
 	/**
-	 * Look up a registry now if the post-processors exist and it is possible, and
-	 * otherwise later.
-	 * @return gives a registry that records nothing while the real one cannot be created
+	 * Look up a registry once it may be created.
+	 * @return gives a registry that records nothing while the real one does not exist
 	 */
 	public Supplier<ObservationRegistry> registry(Supplier<ObservationRegistry> finder) {
-		LookUp<ObservationRegistry> lookUp = new LookUp<>(finder);
-		this.registries.add(lookUp);
-		if (hasPostProcessors()) {
-			tryToResolve(lookUp);
+		LookUp<ObservationRegistry> lookUp = this.registries.add(finder);
+		if (mayCreateRegistry()) {
+			lookUp.tryToResolve(this::tolerates);
 		}
+		Supplier<ObservationRegistry> finished = FinishedSingleton.of(this.beans, ObservationRegistry.class,
+				ObservationRegistry.NOOP);
 		AtomicBoolean tried = new AtomicBoolean();
 		return () -> {
 			// Only once during start-up, because a failure can discard a meter registry
-			if (!lookUp.resolved && (this.singletonsExist || (mayCreateRegistry() && !tried.getAndSet(true)))) {
-				tryToResolve(lookUp);
+			if (!lookUp.isResolved() && mayCreateRegistry() && (this.singletonsExist || !tried.getAndSet(true))) {
+				// The message must not fail for its observation
+				lookUp.tryToResolve((failure) -> true);
 			}
-			return lookUp.resolved ? lookUp.get() : ObservationRegistry.NOOP;
+			return lookUp.isResolved() ? lookUp.get() : finished.get();
 		};
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		// Resolving the converter can add its mapper
-		for (LookUp<?> lookUp = this.open.poll(); lookUp != null; lookUp = this.open.poll()) {
-			lookUp.get();
-		}
-		this.registries.forEach(LookUp::get);
+		this.conversion.resolveAll();
+		this.registries.resolveAll();
 		this.singletonsExist = true;
 	}
 
 	/**
 	 * Resolve what messages need, because the node is about to start. Its threads would
-	 * wait for the bean factory's lock, while the thread that has the lock may wait for a
+	 * wait for Spring's singleton lock, while the thread that has the lock may wait for a
 	 * response. Another thread that starts the node would wait in the same way, so it
 	 * resolves nothing during start-up.
 	 */
 	public void beforeStart() {
-		if (!mayCreateBeans()) {
-			return;
+		if (mayCreateBeans() && mayCreateMapper()) {
+			this.conversion.tryAll(this::tolerates);
 		}
-		// The second pass has the mapper of the converter that the first has created
-		tryToResolveConversion();
-		tryToResolveConversion();
-		if (hasPostProcessors()) {
-			this.registries.forEach(LateBeans::tryToResolve);
-		}
-	}
-
-	private void tryToResolveConversion() {
-		if (mayCreateMapper()) {
-			this.open.forEach(LateBeans::tryToResolve);
+		if (mayCreateRegistry()) {
+			this.registries.tryAll(this::tolerates);
 		}
 	}
 
@@ -189,46 +174,25 @@ public class LateBeans implements SmartInitializingSingleton {
 	}
 
 	private boolean mayCreateRegistry() {
-		return mayCreateBeans() && hasPostProcessors();
+		return this.singletonsExist || (allowsCircularReferences() && mayCreateBeans() && hasPostProcessors());
 	}
 
 	private boolean hasPostProcessors() {
 		return PostProcessors.areComplete(this.beans);
 	}
 
-	private static boolean tryToResolve(LookUp<?> lookUp) {
-		try {
-			lookUp.get();
-			return true;
-		}
-		catch (BeansException ex) {
-			// It may be waiting for the caller; a lasting failure stops the start-up
-			// later
-			logger.debug("Failed to look up a bean before all singletons exist", ex);
-			return false;
-		}
+	/**
+	 * With circular references, a cycle can show as any failure, such as a null field.
+	 * Until Spring freezes the configuration, it may still register a missing bean, such
+	 * as the {@code MessageSource} or the {@code ServletContext}.
+	 */
+	private boolean tolerates(Throwable cause) {
+		return allowsCircularReferences()
+				|| (cause instanceof NoSuchBeanDefinitionException && !this.beans.isConfigurationFrozen());
 	}
 
-	private static final class LookUp<T extends @Nullable Object> implements Supplier<T> {
-
-		private volatile Supplier<T> source;
-
-		private volatile boolean resolved;
-
-		LookUp(Supplier<T> finder) {
-			this.source = finder;
-		}
-
-		@Override
-		public T get() {
-			T bean = this.source.get();
-			if (!this.resolved) {
-				this.source = () -> bean;
-				this.resolved = true;
-			}
-			return bean;
-		}
-
+	private boolean allowsCircularReferences() {
+		return this.beans instanceof AbstractAutowireCapableBeanFactory factory && factory.isAllowCircularReferences();
 	}
 
 }

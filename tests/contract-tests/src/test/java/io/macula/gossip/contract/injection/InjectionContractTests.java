@@ -32,14 +32,12 @@ import io.macula.gossip.service.GossipClusterBuilder;
 import io.micrometer.common.KeyValue;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationFilter;
 import io.micrometer.observation.ObservationRegistry;
-import jakarta.servlet.Filter;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -50,9 +48,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
@@ -64,13 +62,17 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.SpringProperties;
 
+import static io.macula.gossip.contract.injection.Callers.inBean;
+import static io.macula.gossip.contract.injection.Callers.inFilter;
+import static io.macula.gossip.contract.injection.Callers.inPostProcessor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
- * Tests that a post-processor that needs a bean of the starter creates no registry of the
- * application, and a mapper only if the bean can use it at once. The starter still uses
- * both from its first message to its last.
+ * Tests that a bean or post-processor that needs a bean of the starter creates no
+ * registry of the application, and a mapper only if the bean can use it at once. The
+ * starter uses the mapper from its first message to its last, and the registry once it
+ * exists.
  */
 class InjectionContractTests {
 
@@ -116,14 +118,16 @@ class InjectionContractTests {
 		List<String> created = new ArrayList<>();
 		ApplicationContext context = this.cluster.start(application, inPostProcessor((beans) -> {
 			beans.getBean(type);
-			Stream.of(beans.getSingletonNames())
-				.filter((name) -> kind.test(beans.getSingleton(name)))
-				.forEach(created::add);
+			created.addAll(singletons(beans, kind));
 		}), FEATURES);
 		if (created.isEmpty()) {
 			assertObservationsBecomeMeters(context);
 		}
 		return created;
+	}
+
+	private static List<String> singletons(ConfigurableListableBeanFactory beans, Predicate<Object> kind) {
+		return Stream.of(beans.getSingletonNames()).filter((name) -> kind.test(beans.getSingleton(name))).toList();
 	}
 
 	/**
@@ -166,18 +170,50 @@ class InjectionContractTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { GossipClusterService.class, ClusterEventPublisher.class })
-	void beanThatNeedsOursShouldBeAbleToCountOnTheGlobalRegistry(Class<?> type) {
-		String name = "loaded." + type.getSimpleName();
-		try {
-			ApplicationContext context = this.cluster.start(Shop.class, inBean((beans) -> {
-				beans.getBean(type);
-				Metrics.counter(name).increment(5);
-			}), "management.metrics.use-global-registry=true");
-			assertThat(context.getBean(MeterRegistry.class).get(name).counter().count()).isEqualTo(5);
+	void beanThatNeedsOursShouldCreateNoRegistry(Class<?> type) {
+		assertObservationsBecomeMeters(this.cluster.start(Shop.class, inBean((beans) -> {
+			beans.getBean(type);
+			assertThat(singletons(beans, REGISTRY)).isEmpty();
+		})));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, false", "true, false", "true, true" })
+	void eventOfABeanShouldBeDeliveredAndObservedOnlyIfTheRegistryExists(boolean exists, boolean second) {
+		ApplicationContext receiver = this.cluster.start(Shop.class);
+		ApplicationContext context = this.cluster.start(Shop.class, inBean((beans) -> {
+			ClusterEventPublisher events = beans.getBean(ClusterEventPublisher.class);
+			if (exists) {
+				beans.getBean(ObservationRegistry.class);
+			}
+			publishOnAnotherThread(events);
+		}).andThen((beans) -> {
+			if (second) {
+				beans.registerBean("other", ObservationRegistry.class, ObservationRegistry::create);
+				beans.registerBean("main", ObservationRegistry.class, ObservationRegistry::create,
+						(bean) -> bean.setPrimary(true));
+			}
+		}));
+		assertReceived(receiver, "book");
+		assertObservedFromNowOn(context, exists ? 1 : 0);
+	}
+
+	@Test
+	void eventOfABeanShouldBeObservedByTheRegistryOfAParentContext() {
+		try (ConfigurableApplicationContext parent = new SpringApplicationBuilder(Shop.class)
+			.run("--macula.gossip.enabled=false")) {
+			ApplicationContext context = this.cluster.start(Shop.class,
+					inBean((beans) -> publishOnAnotherThread(beans.getBean(ClusterEventPublisher.class)))
+						.andThen((beans) -> beans.setParent(parent)),
+					"macula.gossip.enabled=true");
+			assertObservedFromNowOn(context, 1);
 		}
-		finally {
-			Metrics.globalRegistry.remove(Metrics.counter(name));
-		}
+	}
+
+	private static void assertObservedFromNowOn(ApplicationContext context, int duringStartUp) {
+		context.getBean(ClusterEventPublisher.class).publish(new Price("later"), EventTarget.application("billing"));
+		assertThat(context.getBean(MeterRegistry.class).get("macula.gossip.event.publish").timer().count())
+			.isEqualTo(duringStartUp + 1);
 	}
 
 	@ParameterizedTest
@@ -222,18 +258,20 @@ class InjectionContractTests {
 	@ParameterizedTest
 	@CsvSource({ "messageSource, org.springframework.context.support.StaticMessageSource",
 			"applicationEventMulticaster, org.springframework.context.event.SimpleApplicationEventMulticaster" })
-	<T> void whenABeanOfTheContextNeedsThePublisherAnotherThreadsEventShouldBeObserved(String name, Class<T> type) {
+	<T> void whenABeanOfTheContextNeedsThePublisherAnotherThreadsEventShouldBeDelivered(String name, Class<T> type) {
+		ApplicationContext receiver = this.cluster.start(Shop.class);
 		ApplicationContext context = this.cluster.start(Shop.class,
 				inBean((beans) -> publishOnAnotherThread(beans.getBean(ClusterEventPublisher.class)))
 					.andThen((beans) -> beans.registerBean(name, type, () -> {
 						beans.getBean(ClusterEventPublisher.class);
 						return BeanUtils.instantiateClass(type);
 					})));
-		assertThat(context.getBean(MeterRegistry.class).get("macula.gossip.event.publish").timer().count()).isOne();
+		assertReceived(receiver, "book");
+		assertObservedFromNowOn(context, 0);
 	}
 
 	@Test
-	void eventsOfAMeterFilterShouldNotEachCreateAMeterRegistry() {
+	void eventsOfAMeterFilterShouldCreateNoSecondMeterRegistry() {
 		AtomicInteger created = new AtomicInteger();
 		ApplicationContext context = this.cluster.start(Shop.class,
 				inPostProcessor((beans) -> beans.getBean(ClusterEventPublisher.class)).andThen((beans) -> {
@@ -248,7 +286,7 @@ class InjectionContractTests {
 						return new SimpleMeterRegistry();
 					});
 				}));
-		assertThat(created).as("the registry, and one that a failed attempt discards").hasValueBetween(1, 2);
+		assertThat(created).hasValue(1);
 		assertObservationsBecomeMeters(context);
 	}
 
@@ -336,18 +374,26 @@ class InjectionContractTests {
 		assertThat(response).isCompletedWithValue(new Price("book"));
 	}
 
-	@Test
-	void afterAnEarlyStartShouldObserveAMessageWhileBeansAreCreated() {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void afterAnEarlyStartShouldHandleAMessageAndObserveItOnlyIfTheRegistryExists(boolean exists) {
 		GossipClusterService other = Cluster.service(this.cluster.start(Shop.class));
 		ApplicationContext context = this.cluster.start(Shop.class, (beans) -> beans.registerBean(Price.class, () -> {
 			GossipClusterService service = beans.getBean(GossipClusterService.class);
 			service.getMessenger().register("early", (message) -> message.body(Price.class));
 			service.start();
+			if (exists) {
+				beans.getBean(ObservationRegistry.class);
+			}
 			Awaitility.await().until(() -> other.getConnected().contains(service.getNodeName()));
 			return other.getMessenger().call(service.getNodeName(), "early", new Price("book"), Price.class).join();
 		}));
 		assertThat(context.getBean(Price.class)).isEqualTo(new Price("book"));
-		assertThat(context.getBean(MeterRegistry.class).get("macula.gossip.handle").timer().count()).isOne();
+		other.getMessenger()
+			.call(Cluster.service(context).getNodeName(), "early", new Price("pen"), Price.class)
+			.join();
+		assertThat(context.getBean(MeterRegistry.class).get("macula.gossip.handle").timer().count())
+			.isEqualTo(exists ? 2 : 1);
 	}
 
 	@ParameterizedTest
@@ -483,28 +529,6 @@ class InjectionContractTests {
 			beans.registerBean(ClosingConverter.class, closed);
 		}).close();
 		assertThat(closed).containsExactly("user", "converter");
-	}
-
-	private static Consumer<GenericApplicationContext> inPostProcessor(Consumer<ConfigurableListableBeanFactory> code) {
-		return (context) -> context.registerBean(BeanPostProcessor.class, () -> {
-			code.accept(context.getBeanFactory());
-			return new BeanPostProcessor() {
-			};
-		});
-	}
-
-	private static Consumer<GenericApplicationContext> inBean(Consumer<ConfigurableListableBeanFactory> code) {
-		return (context) -> context.registerBean(Price.class, () -> {
-			code.accept(context.getBeanFactory());
-			return new Price("bean");
-		});
-	}
-
-	private static Consumer<GenericApplicationContext> inFilter(Consumer<ListableBeanFactory> code) {
-		return (context) -> context.registerBean(Filter.class, () -> {
-			code.accept(context);
-			return (request, response, chain) -> chain.doFilter(request, response);
-		});
 	}
 
 	private static void assertObservationsBecomeMeters(ApplicationContext context) {
