@@ -1,9 +1,12 @@
 package io.macula.gossip.autoconfigure.lifecycle;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 
 /**
  * Reads a bean only if Spring has finished it. A look-up by type could create beans, or
@@ -15,8 +18,8 @@ final class FinishedSingleton {
 	}
 
 	/**
-	 * Return a thread-safe supplier of the only or primary bean of a type, from this
-	 * factory or else its parent.
+	 * Return a thread-safe supplier of the bean that Spring would inject for a type, from
+	 * this factory or else its parent.
 	 * @param otherwise stands for the bean while it does not exist
 	 */
 	static <T> Supplier<T> of(ConfigurableListableBeanFactory beans, Class<T> type, T otherwise) {
@@ -24,17 +27,27 @@ final class FinishedSingleton {
 		if (names.isEmpty() && beans.getParentBeanFactory() instanceof ConfigurableListableBeanFactory parent) {
 			return of(parent, type, otherwise);
 		}
-		return () -> names.stream()
-			.filter((name) -> beans.containsSingleton(name) && (names.size() == 1 || isPrimary(beans, name)))
-			.map(beans::getSingleton)
-			.filter(type::isInstance)
-			.map(type::cast)
-			.findFirst()
-			.orElse(otherwise);
+		List<String> chosen = (names.size() == 1) ? names : choose(beans, names);
+		return () -> {
+			Object bean = (chosen.size() == 1 && beans.containsSingleton(chosen.get(0)))
+					? beans.getSingleton(chosen.get(0)) : null;
+			return type.isInstance(bean) ? type.cast(bean) : otherwise;
+		};
 	}
 
-	private static boolean isPrimary(ConfigurableListableBeanFactory beans, String name) {
-		return beans.containsBeanDefinition(name) && beans.getBeanDefinition(name).isPrimary();
+	private static List<String> choose(ConfigurableListableBeanFactory beans, List<String> names) {
+		List<String> primary = names.stream().filter((name) -> is(beans, name, BeanDefinition::isPrimary)).toList();
+		return !primary.isEmpty() ? primary
+				: names.stream()
+					.filter((name) -> !is(beans, name,
+							(bean) -> bean.isFallback() || !bean.isAutowireCandidate() || !bean.isDefaultCandidate()))
+					.toList();
+	}
+
+	private static boolean is(ConfigurableListableBeanFactory beans, String name,
+			Predicate<AbstractBeanDefinition> test) {
+		return beans.containsBeanDefinition(name)
+				&& beans.getBeanDefinition(name) instanceof AbstractBeanDefinition definition && test.test(definition);
 	}
 
 }

@@ -10,7 +10,6 @@ import io.macula.gossip.support.DeferredConverter;
 import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -27,8 +26,9 @@ import org.springframework.context.support.AbstractApplicationContext;
  * that used it first would wait for Spring's singleton lock. Only a cycle is tolerated.
  * The node's start, a first use or the end of the singletons then resolves it.
  * <li>Another failure is tolerated, and logged once, if circular references are allowed
- * or the {@code ServletContext} may not exist yet. With circular references the order
- * decides whether the application starts, so the registry is tried early too.
+ * or the context lacks its {@code MessageSource} or {@code ServletContext}. With circular
+ * references the order decides whether the application starts, so the registry is tried
+ * early too.
  * </ol>
  * Thread-safe, without a lock that a look-up could hold against Spring's.
  */
@@ -84,7 +84,7 @@ public class LateBeans implements SmartInitializingSingleton {
 	 */
 	public GossipMessageConverter converter() {
 		if (mayCreateMapper() && !this.conversion.hasCycle()) {
-			this.conversion.tryAll(this::tolerates);
+			this.conversion.tryAll(toleratesFailures());
 		}
 		return this.converter;
 	}
@@ -98,10 +98,10 @@ public class LateBeans implements SmartInitializingSingleton {
 	public GossipMessageConverter messageConverter() {
 		if (!hasPostProcessors()) {
 			this.beans.addSingletonCallback(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME,
-					(multicaster) -> this.conversion.tryAll((failure) -> true));
+					(multicaster) -> this.conversion.tryAll(true));
 		}
 		else if (!this.conversion.hasCycle()) {
-			this.conversion.tryAll(this::tolerates);
+			this.conversion.tryAll(toleratesFailures());
 		}
 		return this.messageConverter;
 	}
@@ -113,7 +113,7 @@ public class LateBeans implements SmartInitializingSingleton {
 	public <T extends @Nullable Object> Supplier<T> mapper(Supplier<T> finder) {
 		LookUp<T> lookUp = this.conversion.add(finder);
 		if (mayCreateMapper() && !this.conversion.hasCycle()) {
-			lookUp.tryToResolve(this::tolerates);
+			lookUp.tryToResolve(toleratesFailures());
 		}
 		return lookUp;
 	}
@@ -125,7 +125,7 @@ public class LateBeans implements SmartInitializingSingleton {
 	public Supplier<ObservationRegistry> registry(Supplier<ObservationRegistry> finder) {
 		LookUp<ObservationRegistry> lookUp = this.registries.add(finder);
 		if (mayCreateRegistry()) {
-			lookUp.tryToResolve(this::tolerates);
+			lookUp.tryToResolve(toleratesFailures());
 		}
 		Supplier<ObservationRegistry> finished = FinishedSingleton.of(this.beans, ObservationRegistry.class,
 				ObservationRegistry.NOOP);
@@ -134,7 +134,7 @@ public class LateBeans implements SmartInitializingSingleton {
 			// Only once during start-up, because a failure can discard a meter registry
 			if (!lookUp.isResolved() && mayCreateRegistry() && (this.singletonsExist || !tried.getAndSet(true))) {
 				// The message must not fail for its observation
-				lookUp.tryToResolve((failure) -> true);
+				lookUp.tryToResolve(true);
 			}
 			return lookUp.isResolved() ? lookUp.get() : finished.get();
 		};
@@ -155,10 +155,10 @@ public class LateBeans implements SmartInitializingSingleton {
 	 */
 	public void beforeStart() {
 		if (mayCreateBeans() && mayCreateMapper()) {
-			this.conversion.tryAll(this::tolerates);
+			this.conversion.tryAll(toleratesFailures());
 		}
 		if (mayCreateRegistry()) {
-			this.registries.tryAll(this::tolerates);
+			this.registries.tryAll(toleratesFailures());
 		}
 	}
 
@@ -182,13 +182,15 @@ public class LateBeans implements SmartInitializingSingleton {
 	}
 
 	/**
-	 * With circular references, a cycle can show as any failure, such as a null field.
-	 * Until Spring freezes the configuration, it may still register a missing bean, such
-	 * as the {@code MessageSource} or the {@code ServletContext}.
+	 * With circular references, a cycle can show as any failure, such as a null field. So
+	 * can the lack of the {@code MessageSource}, which precedes the multicaster, or of
+	 * the {@code ServletContext}.
 	 */
-	private boolean tolerates(Throwable cause) {
-		return allowsCircularReferences()
-				|| (cause instanceof NoSuchBeanDefinitionException && !this.beans.isConfigurationFrozen());
+	private boolean toleratesFailures() {
+		boolean awaitsServletContext = !this.beans.isConfigurationFrozen()
+				&& this.beans.getRegisteredScope("request") != null && !this.beans.containsSingleton("servletContext");
+		return allowsCircularReferences() || awaitsServletContext
+				|| !this.beans.containsSingleton(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME);
 	}
 
 	private boolean allowsCircularReferences() {

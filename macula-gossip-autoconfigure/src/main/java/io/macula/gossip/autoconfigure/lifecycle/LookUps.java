@@ -3,7 +3,6 @@ package io.macula.gossip.autoconfigure.lifecycle;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.macula.gossip.support.LogText;
@@ -16,8 +15,8 @@ import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 
 /**
  * The open look-ups of one kind of bean. An attempt that meets a cycle leaves its look-up
- * open. Any other failure is thrown, unless the caller tolerates its root cause; the
- * first of those is logged. Thread-safe.
+ * open. Any other failure is thrown, unless the caller is tolerant; the first of those is
+ * logged. Thread-safe.
  */
 final class LookUps {
 
@@ -50,10 +49,10 @@ final class LookUps {
 	 * Try the look-ups, including those that they add. Stop at the first that fails,
 	 * because the next would build the same beans again.
 	 */
-	void tryAll(Predicate<Throwable> tolerated) {
+	void tryAll(boolean tolerant) {
 		this.open.forEach((lookUp) -> lookUp.cycle = false);
 		LookUp<?> next = this.open.peek();
-		while (next != null && !next.cycle && next.tryToResolve(tolerated)) {
+		while (next != null && !next.cycle && next.tryToResolve(tolerant)) {
 			next = this.open.peek();
 		}
 	}
@@ -99,7 +98,7 @@ final class LookUps {
 			return this.resolved;
 		}
 
-		boolean tryToResolve(Predicate<Throwable> tolerated) {
+		boolean tryToResolve(boolean tolerant) {
 			try {
 				get();
 			}
@@ -109,7 +108,7 @@ final class LookUps {
 					this.cycle = true;
 					logger.debug("Deferred the look-up of " + LookUps.this.subject + " because of a cycle", ex);
 				}
-				else if (!tolerated.test(cause)) {
+				else if (!tolerant) {
 					throw ex;
 				}
 				else if (!LookUps.this.warned.getAndSet(true)) {

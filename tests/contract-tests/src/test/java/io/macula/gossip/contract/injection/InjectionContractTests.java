@@ -49,6 +49,7 @@ import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -178,8 +179,8 @@ class InjectionContractTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "false, false", "true, false", "true, true" })
-	void eventOfABeanShouldBeDeliveredAndObservedOnlyIfTheRegistryExists(boolean exists, boolean second) {
+	@CsvSource({ "false,", "true,", "true, beside the primary", "true, fallback", "true, no default candidate" })
+	void eventOfABeanShouldBeDeliveredAndObservedOnlyIfTheRegistryExists(boolean exists, String second) {
 		ApplicationContext receiver = this.cluster.start(Shop.class);
 		ApplicationContext context = this.cluster.start(Shop.class, inBean((beans) -> {
 			ClusterEventPublisher events = beans.getBean(ClusterEventPublisher.class);
@@ -188,10 +189,13 @@ class InjectionContractTests {
 			}
 			publishOnAnotherThread(events);
 		}).andThen((beans) -> {
-			if (second) {
-				beans.registerBean("other", ObservationRegistry.class, ObservationRegistry::create);
+			if (second != null) {
+				beans.registerBean("other", ObservationRegistry.class, ObservationRegistry::create, (bean) -> {
+					bean.setFallback(second.equals("fallback"));
+					((AbstractBeanDefinition) bean).setDefaultCandidate(!second.equals("no default candidate"));
+				});
 				beans.registerBean("main", ObservationRegistry.class, ObservationRegistry::create,
-						(bean) -> bean.setPrimary(true));
+						(bean) -> bean.setPrimary(second.equals("beside the primary")));
 			}
 		}));
 		assertReceived(receiver, "book");

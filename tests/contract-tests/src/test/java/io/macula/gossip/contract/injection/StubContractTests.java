@@ -3,6 +3,7 @@ package io.macula.gossip.contract.injection;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -48,8 +49,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.util.ClassUtils;
+import org.springframework.web.context.WebApplicationContext;
 
 import static io.macula.gossip.contract.injection.Callers.inBean;
+import static io.macula.gossip.contract.injection.Callers.inFilter;
 import static io.macula.gossip.contract.injection.Callers.inPostProcessor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
@@ -102,9 +105,12 @@ class StubContractTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void whenASerializersDependencyFailsOnlyOnceShouldFail(boolean postProcessor) {
-		Outcome outcome = assertAsWithStubs(needs(ClusterEventPublisher.class, postProcessor).andThen(this::failsOnce));
+	@CsvSource({ "none, false", "servlet, false", "servlet, true" })
+	void whenASerializersDependencyFailsOnlyOnceShouldFail(String web, boolean filter) {
+		Consumer<GenericApplicationContext> first = filter
+				? inFilter((beans) -> beans.getBean(ClusterEventPublisher.class)) : NEEDS_PUBLISHER;
+		Outcome outcome = assertAsWithStubs(first.andThen(this::failsOnce), (context) -> STARTED,
+				"spring.main.web-application-type=" + web);
 		assertThat(outcome).isEqualTo(new Outcome("Half of the rows are seeded", 1));
 	}
 
@@ -200,10 +206,11 @@ class StubContractTests {
 		assertThat(Warnings.in(output)).isEmpty();
 	}
 
-	@Test
-	void whenAPostProcessorNeedsTheServiceAFailureOfTheMapperShouldBeLogged(CapturedOutput output) {
-		assertThat(withStarter(needs(GossipClusterService.class, true).andThen(this::failsOnce), (context) -> STARTED)
-			.result()).isEqualTo(STARTED);
+	@ParameterizedTest
+	@ValueSource(classes = { GossipClusterService.class, ClusterEventPublisher.class })
+	void whenAPostProcessorNeedsOurBeanAFailureOfTheMapperShouldBeLogged(Class<?> type, CapturedOutput output) {
+		assertThat(withStarter(needs(type, true).andThen(this::failsOnce), (context) -> STARTED).result())
+			.isEqualTo(STARTED);
 		assertWarnedOnce(output, "mapper", "Half of the rows are seeded");
 	}
 
@@ -224,13 +231,21 @@ class StubContractTests {
 	}
 
 	@Test
+	void whenAPostProcessorNeedsOurBeanASerializerShouldBeAbleToReadAMessage(CapturedOutput output) {
+		Outcome outcome = assertAsWithStubs(needs(ClusterEventPublisher.class, true)
+			.andThen((beans) -> Modules.register(beans, () -> beans.getMessage("unit", null, "EUR", Locale.ROOT))));
+		assertThat(outcome.result()).isEqualTo(STARTED);
+		assertWarnedOnce(output, "mapper", "MessageSource not initialized");
+	}
+
+	@Test
 	void whenTheWebServersCustomizerNeedsOurBeanASerializerShouldBeAbleToNeedTheServletContext(CapturedOutput output) {
 		Outcome outcome = assertAsWithStubs((beans) -> {
 			beans.registerBean(ServerCustomizer.class);
-			Modules.register(beans, () -> beans.getBean(ServletContext.class));
+			Modules.register(beans, () -> ((WebApplicationContext) beans).getServletContext().getContextPath());
 		}, (context) -> STARTED, SERVLET);
 		assertThat(outcome.result()).isEqualTo(STARTED);
-		assertWarnedOnce(output, "mapper", ServletContext.class.getName());
+		assertWarnedOnce(output, "mapper", NullPointerException.class.getName());
 	}
 
 	@ParameterizedTest
