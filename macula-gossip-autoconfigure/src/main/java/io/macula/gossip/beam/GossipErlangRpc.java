@@ -20,6 +20,7 @@ import io.macula.gossip.beam.ElixirWriter.Use;
 import io.macula.gossip.beam.RpcException.Reason;
 import io.macula.gossip.concurrent.IsolatedThreads;
 import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
@@ -57,12 +58,17 @@ public final class GossipErlangRpc implements ErlangRpc {
 	/** Whether {@code erlang-nodes} is set. */
 	private final boolean nodesListed;
 
-	/** Sends the calls that have waited for their node. Its idle threads exit. */
+	/**
+	 * Sends the calls that have waited for their node. Its idle threads exit. It keeps a
+	 * call for which none can start, because a failure would run the application's
+	 * callbacks on the JDK's timer.
+	 */
 	private final Executor delayedCalls;
 
 	public GossipErlangRpc(GossipClusterService cluster, boolean nodesListed,
 			@Nullable GossipMessageConverter converter, @Nullable ClassLoader loader) {
-		this.delayedCalls = new OwnedThreads(IsolatedThreads.platform(loader)).elastic("gossip-rpc-");
+		this.delayedCalls = new RetryingExecutor(
+				new OwnedThreads(IsolatedThreads.platform(loader)).elastic("gossip-rpc-"));
 		this.nodesListed = nodesListed;
 		this.cluster = cluster;
 		this.writer = new ElixirWriter(converter);

@@ -19,6 +19,11 @@ final class CallbackQueue implements Executor {
 
 	private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+	/**
+	 * The JVM prints each failure to start a thread.
+	 */
+	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
 	private static final int MAX_THREADS = 1024;
 
 	private final OwnedThreads threads = new OwnedThreads();
@@ -28,7 +33,7 @@ final class CallbackQueue implements Executor {
 	private final ChannelTimer timer;
 
 	/**
-	 * Does the work if no thread can start.
+	 * Does the work if the first thread cannot start. It may use the calling thread.
 	 */
 	private final Executor fallback;
 
@@ -39,6 +44,8 @@ final class CallbackQueue implements Executor {
 	private int workers;
 
 	private boolean watched;
+
+	private long retryAt = System.nanoTime();
 
 	CallbackQueue(Channel channel, ChannelTimer timer, Executor fallback, Statistics statistics) {
 		this.pool = this.threads.elastic("gossip-broadcast-" + channel.label() + "-callback-");
@@ -59,7 +66,7 @@ final class CallbackQueue implements Executor {
 			}
 		}
 		if (first) {
-			startWorker();
+			startWorker(this.fallback);
 		}
 	}
 
@@ -81,8 +88,9 @@ final class CallbackQueue implements Executor {
 			if (oldest == null) {
 				return;
 			}
-			if (System.nanoTime() - oldest.queuedAt() >= MAX_WAIT_NANOS) {
-				added = Math.min(Math.min(this.workers, this.queue.size()), MAX_THREADS - this.workers);
+			long now = System.nanoTime();
+			if (now - oldest.queuedAt() >= MAX_WAIT_NANOS && now - this.retryAt >= 0) {
+				added = Math.min(Math.min(Math.max(1, this.workers), this.queue.size()), MAX_THREADS - this.workers);
 				this.workers += added;
 			}
 			if (this.workers == MAX_THREADS) {
@@ -93,11 +101,11 @@ final class CallbackQueue implements Executor {
 			watch();
 		}
 		for (; added > 0; added--) {
-			startWorker();
+			startWorker(Runnable::run);
 		}
 	}
 
-	private void startWorker() {
+	private void startWorker(Executor withoutThread) {
 		try {
 			this.pool.execute(this::work);
 		}
@@ -108,8 +116,27 @@ final class CallbackQueue implements Executor {
 		catch (Error ex) {
 			// The fallback can be blocked
 			watch();
-			this.fallback.execute(this::work);
+			withoutThread.execute(this::workUnlessOnATimer);
 		}
+	}
+
+	/**
+	 * A timer leaves the tasks queued, because a callback may block. The watch tries
+	 * again, unless the channel has been closed.
+	 */
+	private void workUnlessOnATimer() {
+		if (!OwnedThreads.isTimer() || this.timer.isClosed()) {
+			work();
+			return;
+		}
+		synchronized (this) {
+			this.workers--;
+			this.retryAt = System.nanoTime() + RETRY_NANOS;
+			watch();
+			notifyAll();
+		}
+		this.statistics.warn("threads", "",
+				"Callbacks of published events wait, because no thread can start. Look for a thread leak, or raise the process's limit on threads.");
 	}
 
 	private void work() {
@@ -128,7 +155,8 @@ final class CallbackQueue implements Executor {
 	}
 
 	synchronized void awaitIdle(long deadline) throws InterruptedException {
-		while (this.workers > 0 && !this.threads.includesCurrent() && deadline - System.nanoTime() > 0) {
+		while ((this.workers > 0 || !this.queue.isEmpty()) && !this.threads.includesCurrent()
+				&& deadline - System.nanoTime() > 0) {
 			TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
 		}
 	}

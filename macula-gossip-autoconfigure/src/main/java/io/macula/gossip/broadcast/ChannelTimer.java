@@ -68,6 +68,10 @@ class ChannelTimer {
 		}
 	}
 
+	boolean isClosed() {
+		return this.timer.isShutdown();
+	}
+
 	/**
 	 * Stop the thread. Scheduled tasks other than retries still run, so that every item
 	 * gets an outcome.

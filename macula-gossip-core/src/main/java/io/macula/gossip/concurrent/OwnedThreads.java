@@ -37,6 +37,8 @@ public final class OwnedThreads {
 	 */
 	private static final Duration END_TIMEOUT = Duration.ofSeconds(1);
 
+	private static final ThreadLocal<@Nullable Boolean> onTimer = new ThreadLocal<>();
+
 	private final Set<Thread> threads = Collections.newSetFromMap(new WeakHashMap<>());
 
 	private final ThreadFactory factory;
@@ -83,6 +85,13 @@ public final class OwnedThreads {
 		return Stream.of(stack)
 			.anyMatch((frame) -> frame.getClassName().equals("java.lang.Runtime")
 					&& frame.getMethodName().equals("exit"));
+	}
+
+	/**
+	 * Return whether the current thread is that of a {@link #timer}.
+	 */
+	public static boolean isTimer() {
+		return onTimer.get() != null;
 	}
 
 	private static Thread daemon(Thread thread, String name) {
@@ -160,6 +169,11 @@ public final class OwnedThreads {
 	 */
 	public ScheduledThreadPoolExecutor timer(String name) {
 		ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, threadsOf(name)) {
+
+			@Override
+			protected void beforeExecute(Thread thread, Runnable task) {
+				onTimer.set(true);
+			}
 
 			@Override
 			public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {

@@ -76,13 +76,14 @@ public final class CallbackExecutor {
 	}
 
 	/**
-	 * Run a callback of the application on this thread, unless that is the reserve for
-	 * the starter's own responses. The other reserve is the last resort, because the
-	 * callback may wait for a call that needs it.
+	 * Run a callback of the application on this thread, unless that is a timer or the
+	 * reserve for the starter's own responses. The other reserve is the last resort,
+	 * because the callback may wait for a call that needs it.
 	 * @param task the callback
 	 */
 	public void runCallback(Runnable task) {
-		runIn((Thread.currentThread() == this.ownReserveThread) ? this.reserve : Runnable::run, task);
+		boolean mustNotBlock = Thread.currentThread() == this.ownReserveThread || OwnedThreads.isTimer();
+		runIn(mustNotBlock ? this.reserve : Runnable::run, task);
 	}
 
 	private void run(Runnable task, Runnable fallback, Executor reserve) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -205,6 +206,35 @@ class LoadContractTests {
 		eventually(() -> assertThat(this.receiver.listeners().numbers).contains(-1));
 		this.sender.threads().end();
 		assertThat(next).succeedsWithin(RECOVERY);
+	}
+
+	@Test
+	void whenNoThreadCanStartBlockedCallbacksShouldNotHoldUpLaterEvents() {
+		// Starts the channel's timer
+		awaitOutcomes(IntStream.range(0, 100).mapToObj((number) -> this.sender.publish(-1)).toList());
+		begin(Load.NO_THREADS, Side.SENDER);
+		CompletableFuture<Void> released = new CompletableFuture<>();
+		this.loads.add(() -> released.complete(null));
+		Thread caller = Thread.currentThread();
+		List<String> threads = new CopyOnWriteArrayList<>();
+		List<CompletableFuture<Void>> callbacks = IntStream.range(0, 10)
+			.mapToObj((number) -> this.sender.publish(-1).thenRun(() -> {
+				threads.add(Thread.currentThread().getName());
+				// A callback of a complete future runs on the caller's thread
+				if (Thread.currentThread() != caller) {
+					released.join();
+				}
+			}))
+			.toList();
+		Awaitility.await()
+			.during(Duration.ofMillis(500))
+			.failFast("a timer runs a callback", () -> threads.stream().anyMatch((name) -> name.contains("timer")))
+			.until(() -> true);
+		List<Integer> later = IntStream.rangeClosed(1, 20).boxed().toList();
+		later.forEach(this.sender::publish);
+		eventually(() -> assertThat(this.receiver.listeners().numbers).containsAll(later));
+		endLoad();
+		assertThat(callbacks).allSatisfy((callback) -> assertThat(callback).succeedsWithin(RECOVERY));
 	}
 
 	private void blockAPublishersCallback() {

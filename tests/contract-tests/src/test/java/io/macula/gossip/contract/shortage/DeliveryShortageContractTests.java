@@ -6,14 +6,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.beam.ErlangRpc;
 import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.event.PublishResult;
 import io.macula.gossip.testing.TestTransactions;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -63,13 +68,54 @@ class DeliveryShortageContractTests extends AbstractShortageContract {
 
 	@Test
 	void eventOfAJoiningNodeShouldCompleteItsFuture() {
-		ApplicationContext joining = limited(
-				() -> this.cluster.start(Prices.class, "macula.gossip.auto-startup=false"));
-		Cluster.service(joining).start();
+		ApplicationContext joining = startJoining();
 		this.shortage.begin();
 		CompletableFuture<PublishResult> result = publish(joining, "early");
 		endAfterFailureOf("events-timer");
 		assertThat(result).succeedsWithin(RECOVERY);
+	}
+
+	/**
+	 * The channel's timer finds that joining has ended. A node with links has a reserve
+	 * thread for the callback.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "distribution, true", "heartbeat, false" })
+	void callbackOfAJoiningNodesEventShouldNotRunOnTheTimer(String mode, boolean reserve) {
+		ApplicationContext joining = startJoining("macula.gossip.connection-mode=" + mode);
+		CompletableFuture<String> thread = threadOfCallback(publish(joining, "early"));
+		this.shortage.begin();
+		this.shortage.awaitFailure("events-callback");
+		if (!reserve) {
+			this.shortage.end();
+		}
+		assertThat(thread).succeedsWithin(RECOVERY, InstanceOfAssertFactories.STRING).doesNotContain("timer");
+	}
+
+	@Test
+	void callbackOfAJoiningNodesFunctionCallShouldNotRunOnTheTimer(CapturedOutput output) {
+		CompletableFuture<String> thread = threadOfCallback(startJoining().getBean(ErlangRpc.class)
+			.call(NodeName.of("missing@127.0.0.1"), "erlang", "node", List.of(), String.class, RECOVERY));
+		this.shortage.begin();
+		endAfterFailureOf("gossip-rpc");
+		assertThat(thread).succeedsWithin(RECOVERY, InstanceOfAssertFactories.STRING).startsWith("gossip-rpc");
+		assertLoggedOnce(output);
+	}
+
+	private ApplicationContext startJoining(String... properties) {
+		ApplicationContext joining = limited(() -> {
+			ConfigurableApplicationContext context = this.cluster.start(Prices.class,
+					StringUtils.addStringToArray(properties, "macula.gossip.auto-startup=false"));
+			// This bean is lazy
+			context.getBean(ErlangRpc.class);
+			return context;
+		});
+		Cluster.service(joining).start();
+		return joining;
+	}
+
+	private static CompletableFuture<String> threadOfCallback(CompletableFuture<?> future) {
+		return future.handle((result, failure) -> Thread.currentThread().getName());
 	}
 
 	@Test
