@@ -1,5 +1,6 @@
 package io.macula.gossip.autoconfigure.metadata;
 
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -9,9 +10,14 @@ import io.macula.gossip.support.OptionalClass;
 
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
+import org.springframework.boot.context.properties.bind.handler.IgnoreTopLevelConverterNotFoundBindHandler;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.SmartApplicationListener;
+import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
+import org.springframework.core.env.PropertySources;
 
 /**
  * The values of {@code macula.gossip.metadata.*}, which are published again when Spring
@@ -40,12 +46,13 @@ public class ConfiguredMetadata implements SmartApplicationListener {
 
 	/**
 	 * Bind the map from scratch. Rebinding the properties bean would keep entries that
-	 * were removed.
+	 * were removed. Before Spring Boot 4.2, an empty heading has no converter.
 	 */
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
-		Map<String, String> bound = Binder.get(this.context.getEnvironment())
-			.bind("macula.gossip.metadata", Bindable.mapOf(String.class, String.class))
+		Map<String, String> bound = binder()
+			.bind("macula.gossip.metadata", Bindable.mapOf(String.class, String.class),
+					new IgnoreTopLevelConverterNotFoundBindHandler())
 			.orElseGet(Map::of);
 		if (!bound.equals(this.values)) {
 			this.values = bound;
@@ -53,6 +60,21 @@ public class ConfiguredMetadata implements SmartApplicationListener {
 				.values()
 				.forEach(GossipClusterService::refreshMetadata);
 		}
+	}
+
+	/**
+	 * Choose the sources as Spring Boot does for a properties bean: those of the only
+	 * placeholder configurer, which can be more than the environment.
+	 */
+	private Binder binder() {
+		Collection<PropertySourcesPlaceholderConfigurer> configurers = this.context
+			.getBeansOfType(PropertySourcesPlaceholderConfigurer.class, false, false)
+			.values();
+		if (configurers.size() != 1) {
+			return Binder.get(this.context.getEnvironment());
+		}
+		PropertySources sources = configurers.iterator().next().getAppliedPropertySources();
+		return new Binder(ConfigurationPropertySources.from(sources), new PropertySourcesPlaceholdersResolver(sources));
 	}
 
 	@Override
