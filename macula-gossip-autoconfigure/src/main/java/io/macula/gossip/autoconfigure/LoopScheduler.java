@@ -2,6 +2,7 @@ package io.macula.gossip.autoconfigure;
 
 import io.macula.gossip.concurrent.IsolatedThreads;
 import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.support.PrivateScheduler;
 
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
@@ -34,7 +35,7 @@ final class LoopScheduler implements AutoCloseable {
 	}
 
 	static LoopScheduler ofOneThread(String threadNamePrefix) {
-		ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
+		ThreadPoolTaskScheduler scheduler = new OneThread();
 		scheduler.setRemoveOnCancelPolicy(true);
 		OwnedThreads threads = new OwnedThreads();
 		scheduler.setThreadFactory(threads.threadsOf(threadNamePrefix));
@@ -43,7 +44,7 @@ final class LoopScheduler implements AutoCloseable {
 	}
 
 	static LoopScheduler ofVirtualThreads(String threadNamePrefix) {
-		SimpleAsyncTaskScheduler scheduler = new SimpleAsyncTaskScheduler();
+		SimpleAsyncTaskScheduler scheduler = new VirtualThreads();
 		scheduler.setThreadFactory(IsolatedThreads.virtual(threadNamePrefix));
 		return new LoopScheduler(scheduler, scheduler::close);
 	}
@@ -51,6 +52,16 @@ final class LoopScheduler implements AutoCloseable {
 	@Override
 	public void close() {
 		this.shutdown.run();
+	}
+
+	@SuppressWarnings("serial")
+	private static final class OneThread extends ThreadPoolTaskScheduler implements PrivateScheduler {
+
+	}
+
+	@SuppressWarnings("serial")
+	private static final class VirtualThreads extends SimpleAsyncTaskScheduler implements PrivateScheduler {
+
 	}
 
 }

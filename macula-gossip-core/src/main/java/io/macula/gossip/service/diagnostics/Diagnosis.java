@@ -17,6 +17,7 @@ import io.macula.gossip.multicast.InterfaceBinding;
 import io.macula.gossip.multicast.Origin;
 import io.macula.gossip.net.LikelyCauses;
 import io.macula.gossip.service.config.GossipSettings;
+import io.macula.gossip.support.PrivateScheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,8 @@ public final class Diagnosis {
 	private volatile Map<InterfaceBinding, InterfaceState> interfaces = Map.of();
 
 	private volatile long lastTickAt;
+
+	private boolean blockReported;
 
 	private volatile @Nullable String receiveFailure;
 
@@ -87,8 +90,27 @@ public final class Diagnosis {
 		this.interfaces = states;
 	}
 
-	public void ticked(long now) {
+	public synchronized void ticked(long now) {
 		this.lastTickAt = now;
+		this.blockReported = false;
+	}
+
+	/**
+	 * Describe a loop that the application's scheduler has not run, once until it runs
+	 * again.
+	 */
+	public synchronized @Nullable String takeUnreportedBlock(long now) {
+		if (this.blockReported || !isLoopBlocked(now)
+				|| this.settings.collaborators().taskScheduler() instanceof PrivateScheduler) {
+			return null;
+		}
+		this.blockReported = true;
+		return "Cluster '%s': the gossip loop has not run for %d ms, which makes health DOWN and pauses failure detection. Unless this process was paused, another task has blocked its TaskScheduler. Give the loop a scheduler of its own: do not name a shared bean gossipTaskScheduler."
+			.formatted(this.settings.cluster(), Duration.ofNanos(now - this.lastTickAt).toMillis());
+	}
+
+	private boolean isLoopBlocked(long now) {
+		return !this.settings.standalone() && now - this.lastTickAt > this.tolerance;
 	}
 
 	/**
@@ -165,7 +187,7 @@ public final class Diagnosis {
 	 */
 	public List<String> failures(long now) {
 		List<String> problems = new ArrayList<>();
-		if (!this.settings.standalone() && now - this.lastTickAt > this.tolerance) {
+		if (isLoopBlocked(now)) {
 			problems
 				.add("The gossip loop has not run for %d ms: the TaskScheduler that it uses is blocked or shut down."
 					.formatted(Duration.ofNanos(now - this.lastTickAt).toMillis()));

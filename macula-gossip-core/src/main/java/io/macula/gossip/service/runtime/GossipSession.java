@@ -120,6 +120,14 @@ public final class GossipSession {
 		return this.loop;
 	}
 
+	/**
+	 * Replace a tick that the scheduler has lost, and warn if it runs none.
+	 */
+	void watchLoop(long now) {
+		this.loop.keepTicking();
+		this.state.warnIfLoopIsBlocked(now);
+	}
+
 	Announcer announcer() {
 		return this.announcer;
 	}

@@ -271,7 +271,7 @@ public final class RunningService {
 		logPeerProblems(now);
 		GossipSession current = this.session;
 		if (current != null) {
-			current.loop().keepTicking();
+			current.watchLoop(now);
 			current.localAddresses(found.addresses());
 		}
 		if (isRenameDue(current, now)) {

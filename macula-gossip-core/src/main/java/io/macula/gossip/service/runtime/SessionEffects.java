@@ -42,6 +42,7 @@ final class SessionEffects implements GossipLoop.Owner {
 	@Override
 	public void ticked(long now) {
 		RetryingExecutor.retryAll();
+		this.state.warnIfLoopIsBlocked(now);
 		this.state.diagnosis().ticked(now);
 		// The join window must be checked on each tick
 		this.session.queries().isJoining();

@@ -8,6 +8,7 @@ import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.diagnostics.Departures;
 import io.macula.gossip.service.diagnostics.Diagnosis;
 import io.macula.gossip.service.diagnostics.MulticastOutage;
+import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import io.macula.gossip.service.diagnostics.Refusals;
 import io.macula.gossip.service.diagnostics.Reporting;
 import io.macula.gossip.service.diagnostics.WallClock;
@@ -36,6 +37,13 @@ record SessionState(GossipSettings settings, Reporting reporting, WallClock wall
 		TrustedNodes trusted = new TrustedNodes(settings, self, local, reporting.logger());
 		return new SessionState(settings, reporting, wallClock, trusted, new Departures(wallClock), new Incarnations(),
 				refusals, new Diagnosis(settings, refusals, now), new MulticastOutage(settings, trusted::isLocal));
+	}
+
+	void warnIfLoopIsBlocked(long now) {
+		String problem = this.diagnosis.takeUnreportedBlock(now);
+		if (problem != null) {
+			this.reporting.warnings().warn(RateLimitedLog.Kind.SCHEDULER, () -> problem);
+		}
 	}
 
 	GossipNode toNode(Member member) {
