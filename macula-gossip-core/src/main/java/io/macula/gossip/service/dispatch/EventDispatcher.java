@@ -13,6 +13,8 @@ import java.util.function.Supplier;
 import io.macula.gossip.EventStatistics;
 import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipNode;
+import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.concurrent.OwnedThreads;
@@ -257,6 +259,11 @@ public final class EventDispatcher {
 	private void log(GossipEvent event, Throwable failure) {
 		if (event.getKind() == GossipEvent.Kind.DISCOVERED) {
 			this.warnings.defer(RateLimitedLog.Kind.LISTENER, () -> "A listener failed on " + event + ": " + failure);
+		}
+		else if (event instanceof NodeDownEvent down && down.getReason() == NodeDownReason.STOPPED) {
+			this.logger.error("A listener failed on " + event
+					+ ". This node is stopping or changing its address, and so reports the others as down. In a stop, the beans that the listener uses may have stopped already. The listener can check getReason() for STOPPED.",
+					failure);
 		}
 		else {
 			this.logger.error("A listener failed on " + event, failure);

@@ -11,6 +11,7 @@ import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.contract.Warnings;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.service.GossipClusterBuilder;
@@ -119,6 +120,22 @@ class OwnStopContractTests {
 			audit.forEach(GossipClusterService::stop);
 		}
 		assertCalls("plain", "called with the event", "called without the event");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void failureOfAListenerShouldMentionTheStopOnlyIfItIsThisNodes(boolean ownStop, CapturedOutput output) {
+		ConfigurableApplicationContext listening = this.cluster.start(Follower.class, this::registerCalls);
+		ConfigurableApplicationContext other = startFollower();
+		this.calls.beforeListeners = () -> {
+			throw new IllegalStateException("The connection factory has been stopped");
+		};
+		(ownStop ? listening : other).close();
+		Awaitility.await().until(() -> !Warnings.in(output).isEmpty());
+		String line = Warnings.in(output).get(0);
+		assertThat(line).contains("A listener failed on NodeDownEvent");
+		assertThat(line.contains("This node is stopping") && line.contains("getReason()")).as(line).isEqualTo(ownStop);
+		Awaitility.await().untilAsserted(() -> assertThat(output).contains("The connection factory has been stopped"));
 	}
 
 	/**
