@@ -28,7 +28,9 @@ final class EarlyBeans {
 	static List<String> warnings(ConfigurableListableBeanFactory beans, Predicate<Class<?>> hasJobs) {
 		List<String> warnings = new ArrayList<>();
 		for (String name : beans.getSingletonNames()) {
-			Object bean = beans.containsBeanDefinition(name) ? beans.getSingleton(name) : null;
+			// Reading a bean that is in creation would force its early reference
+			Object bean = (beans.containsBeanDefinition(name) && beans.containsSingleton(name))
+					? beans.getSingleton(name) : null;
 			Class<?> type = (bean != null) ? ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean)) : null;
 			if (type != null && hasJobs.test(type)) {
 				ReflectionUtils.doWithMethods(type, (method) -> warnings.add(

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -26,6 +27,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.Ordered;
+import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -69,13 +71,31 @@ class EarlyJobContractTests {
 	}
 
 	/**
+	 * The job's dependency is the first bean that the starter's post-processor gets.
+	 */
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void beanThatIsStillInCreationShouldSkipItsTaskWithoutAWarning(boolean circular, CapturedOutput output) {
+		ApplicationContext context = start(Unordered.class, "spring.main.allow-circular-references=" + circular);
+		assertThat(context.getBean(Migration.class).runs()).isZero();
+		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	@Test
+	void withCircularReferencesABeanThatIsCreatedTooEarlyShouldStillGetAWarning(CapturedOutput output) {
+		start(Direct.class, "spring.main.allow-circular-references=true");
+		assertThat(Warnings.in(output)).singleElement().asString().contains("Migration.run");
+	}
+
+	/**
 	 * Start an instance that does not lead.
 	 */
-	private ApplicationContext start(Class<?> postProcessor) {
+	private ApplicationContext start(Class<?> postProcessor, String... properties) {
 		return this.cluster.start(Application.class, (beans) -> {
 			this.cluster.control(beans);
 			beans.registerBean(postProcessor);
-		}, "macula.gossip.leader.enabled=true", "management.endpoints.web.exposure.include=gossip");
+		}, StringUtils.concatenateStringArrays(properties, new String[] { "macula.gossip.leader.enabled=true",
+				"management.endpoints.web.exposure.include=gossip" }));
 	}
 
 	private static List<String> endpointWarnings(ApplicationContext context) {
@@ -83,14 +103,21 @@ class EarlyJobContractTests {
 	}
 
 	@EnableAutoConfiguration
-	@Import(Migration.class)
+	@Import({ Migration.class, Schema.class })
 	static class Application {
+
+	}
+
+	static class Schema {
 
 	}
 
 	static class Migration {
 
 		private final AtomicInteger runs = new AtomicInteger();
+
+		@Autowired
+		Schema schema;
 
 		@LeaderOnly
 		@EventListener(ApplicationReadyEvent.class)
