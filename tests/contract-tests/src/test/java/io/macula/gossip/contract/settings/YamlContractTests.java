@@ -64,7 +64,7 @@ class YamlContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "app.kubernetes.io/version, app.kubernetes.ioversion", "regi\u00E3o, regio", "\u5730\u57DF,",
-			"team name, teamname" })
+			"team name, teamname", "-team, team" })
 	void keyThatLosesCharactersShouldGetAFormThatKeepsThem(String key, String bound, CapturedOutput output)
 			throws IOException {
 		assertThat(bind(metadata(key)).getMetadata())
