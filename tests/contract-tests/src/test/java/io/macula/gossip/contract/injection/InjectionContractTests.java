@@ -63,9 +63,6 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.SpringProperties;
 
-import static io.macula.gossip.contract.injection.Callers.inBean;
-import static io.macula.gossip.contract.injection.Callers.inFilter;
-import static io.macula.gossip.contract.injection.Callers.inPostProcessor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -117,7 +114,7 @@ class InjectionContractTests {
 
 	private List<String> createdFor(Class<?> type, Class<?> application, Predicate<Object> kind) {
 		List<String> created = new ArrayList<>();
-		ApplicationContext context = this.cluster.start(application, inPostProcessor((beans) -> {
+		ApplicationContext context = this.cluster.start(application, Callers.inPostProcessor((beans) -> {
 			beans.getBean(type);
 			created.addAll(singletons(beans, kind));
 		}), FEATURES);
@@ -141,7 +138,7 @@ class InjectionContractTests {
 		List<Thread> creators = new CopyOnWriteArrayList<>();
 		Consumer<ConfigurableListableBeanFactory> code = (beans) -> publishOnAnotherThread(
 				beans.getBean(ClusterEventPublisher.class));
-		this.cluster.start(Shop.class, (postProcessor ? inPostProcessor(code) : inBean(code))
+		this.cluster.start(Shop.class, (postProcessor ? Callers.inPostProcessor(code) : Callers.inBean(code))
 			.andThen((beans) -> beans.registerBean(GossipMessageConverter.class, () -> {
 				creators.add(Thread.currentThread());
 				return new Jackson2MessageConverter(null);
@@ -157,8 +154,8 @@ class InjectionContractTests {
 	@ValueSource(strings = { "main", "pool-1" })
 	void registryShouldBeCreatedOnTheStartUpThreadAlthoughAnotherPublishesFirst(String startUpThread) {
 		List<String> creators = new CopyOnWriteArrayList<>();
-		Consumer<GenericApplicationContext> application = inBean(
-				(beans) -> publishOnAnotherThread(beans.getBean(ClusterEventPublisher.class)))
+		Consumer<GenericApplicationContext> application = Callers
+			.inBean((beans) -> publishOnAnotherThread(beans.getBean(ClusterEventPublisher.class)))
 			.andThen((beans) -> beans.registerBean(ObservationFilter.class, () -> {
 				creators.add(Thread.currentThread().getName());
 				return (context) -> context;
@@ -172,7 +169,7 @@ class InjectionContractTests {
 	@ParameterizedTest
 	@ValueSource(classes = { GossipClusterService.class, ClusterEventPublisher.class })
 	void beanThatNeedsOursShouldCreateNoRegistry(Class<?> type) {
-		assertObservationsBecomeMeters(this.cluster.start(Shop.class, inBean((beans) -> {
+		assertObservationsBecomeMeters(this.cluster.start(Shop.class, Callers.inBean((beans) -> {
 			beans.getBean(type);
 			assertThat(singletons(beans, REGISTRY)).isEmpty();
 		})));
@@ -182,7 +179,7 @@ class InjectionContractTests {
 	@CsvSource({ "false,", "true,", "true, beside the primary", "true, fallback", "true, no default candidate" })
 	void eventOfABeanShouldBeDeliveredAndObservedOnlyIfTheRegistryExists(boolean exists, String second) {
 		ApplicationContext receiver = this.cluster.start(Shop.class);
-		ApplicationContext context = this.cluster.start(Shop.class, inBean((beans) -> {
+		ApplicationContext context = this.cluster.start(Shop.class, Callers.inBean((beans) -> {
 			ClusterEventPublisher events = beans.getBean(ClusterEventPublisher.class);
 			if (exists) {
 				beans.getBean(ObservationRegistry.class);
@@ -207,7 +204,7 @@ class InjectionContractTests {
 		try (ConfigurableApplicationContext parent = new SpringApplicationBuilder(Shop.class)
 			.run("--macula.gossip.enabled=false")) {
 			ApplicationContext context = this.cluster.start(Shop.class,
-					inBean((beans) -> publishOnAnotherThread(beans.getBean(ClusterEventPublisher.class)))
+					Callers.inBean((beans) -> publishOnAnotherThread(beans.getBean(ClusterEventPublisher.class)))
 						.andThen((beans) -> beans.setParent(parent)),
 					"macula.gossip.enabled=true");
 			assertObservedFromNowOn(context, 1);
@@ -224,8 +221,8 @@ class InjectionContractTests {
 	@ValueSource(classes = { GossipClusterService.class, ClusterEventPublisher.class, MeterFilter.class,
 			MeterRegistry.class, ObservationRegistry.class })
 	void filtersThatUseTheServiceShouldTagTheMetersWhicheverBeanIsFirst(Class<?> first) {
-		assertTagged(
-				this.cluster.start(Tagging.class, inBean((beans) -> beans.getBeanProvider(first).stream().toList())));
+		assertTagged(this.cluster.start(Tagging.class,
+				Callers.inBean((beans) -> beans.getBeanProvider(first).stream().toList())));
 	}
 
 	/**
@@ -234,7 +231,7 @@ class InjectionContractTests {
 	@Test
 	void withCircularReferencesAMeterFilterShouldBeAbleToNeedTheRegistry() {
 		ApplicationContext context = this.cluster.start(Shop.class,
-				inBean((beans) -> beans.getBean(ClusterEventPublisher.class))
+				Callers.inBean((beans) -> beans.getBean(ClusterEventPublisher.class))
 					.andThen((beans) -> beans.registerBean(MeterFilter.class, () -> {
 						beans.getBean(MeterRegistry.class);
 						return MeterFilter.commonTags(List.of(Tag.of("shop", "books")));
@@ -248,7 +245,7 @@ class InjectionContractTests {
 	@Test
 	void postProcessorThatPublishesAndStartsTheNodeShouldLeaveTheRegistryToSpringBoot() {
 		ApplicationContext receiver = this.cluster.start(Shop.class);
-		ApplicationContext context = this.cluster.start(Shop.class, inPostProcessor((beans) -> {
+		ApplicationContext context = this.cluster.start(Shop.class, Callers.inPostProcessor((beans) -> {
 			beans.getBean(GossipClusterService.class).start();
 			beans.getBean(ClusterEventPublisher.class).publish(new Price("early"));
 		}));
@@ -265,7 +262,7 @@ class InjectionContractTests {
 	<T> void whenABeanOfTheContextNeedsThePublisherAnotherThreadsEventShouldBeDelivered(String name, Class<T> type) {
 		ApplicationContext receiver = this.cluster.start(Shop.class);
 		ApplicationContext context = this.cluster.start(Shop.class,
-				inBean((beans) -> publishOnAnotherThread(beans.getBean(ClusterEventPublisher.class)))
+				Callers.inBean((beans) -> publishOnAnotherThread(beans.getBean(ClusterEventPublisher.class)))
 					.andThen((beans) -> beans.registerBean(name, type, () -> {
 						beans.getBean(ClusterEventPublisher.class);
 						return BeanUtils.instantiateClass(type);
@@ -278,7 +275,7 @@ class InjectionContractTests {
 	void eventsOfAMeterFilterShouldCreateNoSecondMeterRegistry() {
 		AtomicInteger created = new AtomicInteger();
 		ApplicationContext context = this.cluster.start(Shop.class,
-				inPostProcessor((beans) -> beans.getBean(ClusterEventPublisher.class)).andThen((beans) -> {
+				Callers.inPostProcessor((beans) -> beans.getBean(ClusterEventPublisher.class)).andThen((beans) -> {
 					beans.registerBean(MeterFilter.class, () -> {
 						for (int i = 0; i < 20; i++) {
 							publishToBilling(beans.getBeanFactory(), Runnable::run);
@@ -301,8 +298,9 @@ class InjectionContractTests {
 		Consumer<ListableBeanFactory> start = (beans) -> runAndWait(beans.getBean(GossipClusterService.class)::start,
 				NEW_THREAD);
 		Consumer<GenericApplicationContext> application = forAFilter
-				? inPostProcessor((beans) -> beans.getBean(GossipClusterService.class)).andThen(inFilter(start))
-				: inPostProcessor(start::accept);
+				? Callers.inPostProcessor((beans) -> beans.getBean(GossipClusterService.class))
+					.andThen(Callers.inFilter(start))
+				: Callers.inPostProcessor(start::accept);
 		ApplicationContext context = this.cluster.start(Shop.class, application,
 				"spring.main.web-application-type=servlet");
 		context.getBean(ClusterEventPublisher.class).publish(new Price("book"));
@@ -315,15 +313,15 @@ class InjectionContractTests {
 		GossipClusterService other = Cluster.service(this.cluster.start(Shop.class));
 		CompletableFuture<Price> received = new CompletableFuture<>();
 		other.getMessenger().register("early", (message) -> received.complete(message.body(Price.class)));
-		this.cluster.start(Shop.class,
-				inPostProcessor((beans) -> beans.getBean(GossipClusterService.class)).andThen(inFilter((beans) -> {
-					GossipClusterService service = beans.getBean(GossipClusterService.class);
-					runAndWait(() -> {
-						service.start();
-						Awaitility.await().until(() -> service.getConnected().contains(other.getNodeName()));
-						service.getMessenger().send(other.getNodeName(), "early", new Price("book"));
-					}, NEW_THREAD);
-				})), "spring.main.web-application-type=servlet");
+		this.cluster.start(Shop.class, Callers.inPostProcessor((beans) -> beans.getBean(GossipClusterService.class))
+			.andThen(Callers.inFilter((beans) -> {
+				GossipClusterService service = beans.getBean(GossipClusterService.class);
+				runAndWait(() -> {
+					service.start();
+					Awaitility.await().until(() -> service.getConnected().contains(other.getNodeName()));
+					service.getMessenger().send(other.getNodeName(), "early", new Price("book"));
+				}, NEW_THREAD);
+			})), "spring.main.web-application-type=servlet");
 		assertThat(received).succeedsWithin(Duration.ofSeconds(20)).isEqualTo(new Price("book"));
 	}
 
@@ -367,7 +365,7 @@ class InjectionContractTests {
 	void afterAnEarlyStartShouldReadAResponseWhileTheMainThreadWaits() {
 		NodeName other = Cluster.service(this.cluster.start(Shop.class)).getNodeName();
 		CompletableFuture<Price> response = new CompletableFuture<>();
-		this.cluster.start(Shop.class, inPostProcessor((beans) -> {
+		this.cluster.start(Shop.class, Callers.inPostProcessor((beans) -> {
 			GossipClusterService service = beans.getBean(GossipClusterService.class);
 			service.start();
 			Awaitility.await().until(() -> service.getConnected().contains(other));
@@ -437,7 +435,7 @@ class InjectionContractTests {
 	void postProcessorShouldBeAbleToPublishOnAnotherThread(Class<?> application) {
 		ApplicationContext receiver = this.cluster.start(Shop.class);
 		ApplicationContext context = this.cluster.start(application,
-				inPostProcessor((beans) -> publishOnAnotherThread(beans.getBean(ClusterEventPublisher.class))));
+				Callers.inPostProcessor((beans) -> publishOnAnotherThread(beans.getBean(ClusterEventPublisher.class))));
 		assertReceived(receiver, "book");
 		assertObservationsBecomeMeters(context);
 	}
@@ -446,8 +444,8 @@ class InjectionContractTests {
 	@ValueSource(classes = { Serializers.class, Signing.class })
 	void postProcessorShouldBeAbleToUseTheBeansThatTheConverterNeeds(Class<?> application) {
 		ApplicationContext receiver = this.cluster.start(Shop.class);
-		this.cluster.start(application,
-				inPostProcessor((beans) -> beans.getBean(ClusterEventPublisher.class).publish(new Price("book"))));
+		this.cluster.start(application, Callers
+			.inPostProcessor((beans) -> beans.getBean(ClusterEventPublisher.class).publish(new Price("book"))));
 		assertReceived(receiver, "book from default");
 	}
 
@@ -460,8 +458,8 @@ class InjectionContractTests {
 		ApplicationContext receiver = this.cluster.start(Shop.class, "spring.application.name=billing");
 		ExecutorService pool = Executors.newCachedThreadPool();
 		try {
-			assertThat(
-					pool.submit(() -> this.cluster.start(Shop.class, inBean((beans) -> publishToBilling(beans, pool)))))
+			assertThat(pool
+				.submit(() -> this.cluster.start(Shop.class, Callers.inBean((beans) -> publishToBilling(beans, pool)))))
 				.succeedsWithin(Duration.ofSeconds(60));
 		}
 		finally {
@@ -477,8 +475,8 @@ class InjectionContractTests {
 		Consumer<ConfigurableListableBeanFactory> code = (beans) -> publishToBilling(beans, NEW_THREAD);
 		SpringProperties.setFlag("spring.locking.strict");
 		try {
-			assertObservationsBecomeMeters(
-					this.cluster.start(Shop.class, postProcessor ? inPostProcessor(code) : inBean(code)));
+			assertObservationsBecomeMeters(this.cluster.start(Shop.class,
+					postProcessor ? Callers.inPostProcessor(code) : Callers.inBean(code)));
 		}
 		finally {
 			SpringProperties.setProperty("spring.locking.strict", null);
@@ -509,7 +507,7 @@ class InjectionContractTests {
 
 	private ApplicationContext startWithFilter(Class<?> application, Consumer<ClusterEventPublisher> init) {
 		return this.cluster.start(application,
-				inFilter((beans) -> init.accept(beans.getBean(ClusterEventPublisher.class))),
+				Callers.inFilter((beans) -> init.accept(beans.getBean(ClusterEventPublisher.class))),
 				"spring.main.web-application-type=servlet");
 	}
 

@@ -51,9 +51,6 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.context.WebApplicationContext;
 
-import static io.macula.gossip.contract.injection.Callers.inBean;
-import static io.macula.gossip.contract.injection.Callers.inFilter;
-import static io.macula.gossip.contract.injection.Callers.inPostProcessor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
@@ -72,8 +69,8 @@ class StubContractTests {
 
 	private static final String SERVLET = "spring.main.web-application-type=servlet";
 
-	private static final Consumer<GenericApplicationContext> NEEDS_PUBLISHER = inBean(
-			(beans) -> beans.getBean(ClusterEventPublisher.class));
+	private static final Consumer<GenericApplicationContext> NEEDS_PUBLISHER = Callers
+		.inBean((beans) -> beans.getBean(ClusterEventPublisher.class));
 
 	private final Cluster cluster = Cluster.inMemory();
 
@@ -108,7 +105,7 @@ class StubContractTests {
 	@CsvSource({ "none, false", "servlet, false", "servlet, true" })
 	void whenASerializersDependencyFailsOnlyOnceShouldFail(String web, boolean filter) {
 		Consumer<GenericApplicationContext> first = filter
-				? inFilter((beans) -> beans.getBean(ClusterEventPublisher.class)) : NEEDS_PUBLISHER;
+				? Callers.inFilter((beans) -> beans.getBean(ClusterEventPublisher.class)) : NEEDS_PUBLISHER;
 		Outcome outcome = assertAsWithStubs(first.andThen(this::failsOnce), (context) -> STARTED,
 				"spring.main.web-application-type=" + web);
 		assertThat(outcome).isEqualTo(new Outcome("Half of the rows are seeded", 1));
@@ -252,7 +249,7 @@ class StubContractTests {
 	@ValueSource(classes = { ServletContext.class, MessageSource.class })
 	void whenAPostProcessorNeedsOurBeanLazilyASerializerShouldGetNoWarning(Class<?> needed, CapturedOutput output) {
 		Outcome outcome = assertAsWithStubs(
-				inPostProcessor((beans) -> beans.getBeanProvider(ClusterEventPublisher.class))
+				Callers.inPostProcessor((beans) -> beans.getBeanProvider(ClusterEventPublisher.class))
 					.andThen((beans) -> Modules.register(beans, () -> beans.getBean(needed))),
 				(context) -> STARTED, SERVLET);
 		assertThat(outcome.result()).isEqualTo(STARTED);
@@ -264,7 +261,8 @@ class StubContractTests {
 	}
 
 	private static Consumer<GenericApplicationContext> needs(Class<?> type, boolean postProcessor) {
-		return postProcessor ? inPostProcessor((beans) -> beans.getBean(type)) : inBean((beans) -> beans.getBean(type));
+		return postProcessor ? Callers.inPostProcessor((beans) -> beans.getBean(type))
+				: Callers.inBean((beans) -> beans.getBean(type));
 	}
 
 	private void failsOnce(GenericApplicationContext beans) {
