@@ -18,7 +18,8 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
  * Finds the metadata keys from which Spring Boot removes characters, because they are not
- * in brackets. The keys stay as they are bound, since other nodes may rely on them.
+ * in brackets. That includes a leading dash. The keys stay as they are bound, since other
+ * nodes may rely on them.
  */
 final class MetadataKeys {
 
@@ -57,6 +58,10 @@ final class MetadataKeys {
 			.collect(Collectors.joining("."));
 	}
 
+	/**
+	 * A key without an ASCII letter or digit is left out. If it is the only one, Spring
+	 * Boot may fail before this warning.
+	 */
 	private static String describe(Map<String, String> changed) {
 		return changed.entrySet()
 			.stream()
