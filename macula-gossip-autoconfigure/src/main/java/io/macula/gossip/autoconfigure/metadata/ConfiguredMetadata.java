@@ -3,11 +3,13 @@ package io.macula.gossip.autoconfigure.metadata;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.Internal;
 import io.macula.gossip.support.OptionalClass;
 
+import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
@@ -17,7 +19,9 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
-import org.springframework.core.env.PropertySources;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.PropertySource;
 
 /**
  * The values of {@code macula.gossip.metadata.*}, which are published again when Spring
@@ -25,6 +29,8 @@ import org.springframework.core.env.PropertySources;
  */
 @Internal
 public class ConfiguredMetadata implements SmartApplicationListener {
+
+	private static final String NAME = "macula.gossip.metadata";
 
 	private final ApplicationContext context;
 
@@ -50,9 +56,11 @@ public class ConfiguredMetadata implements SmartApplicationListener {
 	 */
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
-		Map<String, String> bound = binder()
-			.bind("macula.gossip.metadata", Bindable.mapOf(String.class, String.class),
-					new IgnoreTopLevelConverterNotFoundBindHandler())
+		Binder binder = binder();
+		boolean emptyHeading = binder.bind(NAME, String.class).map(String::isBlank).orElseGet(() -> false);
+		Map<String, String> bound = binder
+			.bind(NAME, Bindable.mapOf(String.class, String.class),
+					emptyHeading ? new IgnoreTopLevelConverterNotFoundBindHandler() : BindHandler.DEFAULT)
 			.orElseGet(Map::of);
 		if (!bound.equals(this.values)) {
 			this.values = bound;
@@ -70,10 +78,16 @@ public class ConfiguredMetadata implements SmartApplicationListener {
 		Collection<PropertySourcesPlaceholderConfigurer> configurers = this.context
 			.getBeansOfType(PropertySourcesPlaceholderConfigurer.class, false, false)
 			.values();
-		if (configurers.size() != 1) {
+		if (configurers.size() != 1
+				|| !(this.context.getEnvironment() instanceof ConfigurableEnvironment environment)) {
 			return Binder.get(this.context.getEnvironment());
 		}
-		PropertySources sources = configurers.iterator().next().getAppliedPropertySources();
+		MutablePropertySources sources = new MutablePropertySources();
+		for (PropertySource<?> applied : configurers.iterator().next().getAppliedPropertySources()) {
+			// The configurer may have a copy of a source that the refresh has replaced
+			sources
+				.addLast(Objects.requireNonNullElse(environment.getPropertySources().get(applied.getName()), applied));
+		}
 		return new Binder(ConfigurationPropertySources.from(sources), new PropertySourcesPlaceholdersResolver(sources));
 	}
 

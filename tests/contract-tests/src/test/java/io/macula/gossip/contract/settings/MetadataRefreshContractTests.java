@@ -26,6 +26,7 @@ import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
 import org.springframework.core.io.FileSystemResource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * Tests Spring Cloud's refresh. The node then has the metadata that it would have after a
@@ -83,6 +84,25 @@ class MetadataRefreshContractTests {
 		assertThat(metadata(context)).isEqualTo(Map.of("branch", "none", "weight", "1"));
 		refresh(context, empty);
 		assertThat(metadata(context)).isEmpty();
+	}
+
+	@Test
+	void refreshShouldReadTheNewFilesAlthoughTheConfigurerHasACopyOfTheSources() throws IOException {
+		ApplicationContext context = start(YAML.formatted(1), (beans) -> {
+			PropertySourcesPlaceholderConfigurer configurer = new PropertySourcesPlaceholderConfigurer();
+			configurer.setPropertySources(beans.getEnvironment().getPropertySources());
+			beans.registerBean(PropertySourcesPlaceholderConfigurer.class, () -> configurer);
+		});
+		refresh(context, "macula.gossip.metadata.weight: \"2\"\n");
+		assertThat(metadata(context)).isEqualTo(Map.of("weight", "2"));
+	}
+
+	@Test
+	void headingWithAValueShouldFailTheRefreshAndKeepTheMetadata() throws IOException {
+		ApplicationContext context = start(YAML.formatted(1), (beans) -> {
+		});
+		assertThatException().isThrownBy(() -> refresh(context, "macula.gossip.metadata: weight=2\n"));
+		assertThat(metadata(context)).isEqualTo(Map.of("branch", "none", "weight", "1"));
 	}
 
 	private Consumer<GenericApplicationContext> configurer(String name) throws IOException {
