@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -49,6 +48,8 @@ public final class GossipErlangRpc implements ErlangRpc {
 
 	private static final int REASON_LENGTH = 1000;
 
+	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
 	private final GossipClusterService cluster;
 
 	private final ElixirWriter writer;
@@ -63,7 +64,7 @@ public final class GossipErlangRpc implements ErlangRpc {
 	 * call for which none can start, because a failure would run the application's
 	 * callbacks on the JDK's timer.
 	 */
-	private final Executor delayedCalls;
+	private final RetryingExecutor delayedCalls;
 
 	public GossipErlangRpc(GossipClusterService cluster, boolean nodesListed,
 			@Nullable GossipMessageConverter converter, @Nullable ClassLoader loader) {
@@ -121,9 +122,35 @@ public final class GossipErlangRpc implements ErlangRpc {
 		return JoinProgress
 			.when(() -> isTrusted(call.node()) || left.get().isNegative()
 					|| !(progress.isStarting() || (this.nodesListed && this.cluster.isRunning())),
-					(task, nanos) -> CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run)
-						.execute(task))
-			.thenComposeAsync((linked) -> sendWithStructs(call, left.get()), this.delayedCalls);
+					GossipErlangRpc::schedule)
+			.thenComposeAsync((linked) -> sendUnlessLate(call, left.get()), (task) -> {
+				this.delayedCalls.execute(task);
+				retryKeptCalls();
+			});
+	}
+
+	private static void schedule(Runnable task, long nanos) {
+		CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run).execute(task);
+	}
+
+	/**
+	 * A node that has stopped has no loop to do this.
+	 */
+	private void retryKeptCalls() {
+		if (this.delayedCalls.hasKeptTasks()) {
+			schedule(() -> {
+				this.delayedCalls.retry();
+				retryKeptCalls();
+			}, RETRY_NANOS);
+		}
+	}
+
+	private CompletableFuture<Term> sendUnlessLate(Call call, Duration left) {
+		if (left.isNegative() && isTrusted(call.node())) {
+			return CompletableFuture
+				.failedFuture(call.failure(Reason.TIMED_OUT, "its timeout ended before it could be sent", null, null));
+		}
+		return sendWithStructs(call, left);
 	}
 
 	private boolean isTrusted(NodeName name) {

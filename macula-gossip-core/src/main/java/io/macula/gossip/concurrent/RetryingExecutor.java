@@ -133,6 +133,10 @@ public final class RetryingExecutor implements Executor {
 		return true;
 	}
 
+	public boolean hasKeptTasks() {
+		return !this.kept.isEmpty();
+	}
+
 	/**
 	 * Drop the kept tasks.
 	 * @return their number

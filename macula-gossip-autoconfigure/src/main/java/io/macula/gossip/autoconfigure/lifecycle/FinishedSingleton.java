@@ -18,7 +18,7 @@ final class FinishedSingleton {
 	}
 
 	/**
-	 * Return a thread-safe supplier of the bean that Spring would inject for a type, from
+	 * Return a thread-safe supplier of the only, primary or default bean of a type, from
 	 * this factory or else its parent.
 	 * @param otherwise stands for the bean while it does not exist
 	 */

@@ -1,5 +1,6 @@
 package io.macula.gossip.contract.shortage;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -92,14 +94,33 @@ class DeliveryShortageContractTests extends AbstractShortageContract {
 		assertThat(thread).succeedsWithin(RECOVERY, InstanceOfAssertFactories.STRING).doesNotContain("timer");
 	}
 
-	@Test
-	void callbackOfAJoiningNodesFunctionCallShouldNotRunOnTheTimer(CapturedOutput output) {
-		CompletableFuture<String> thread = threadOfCallback(startJoining().getBean(ErlangRpc.class)
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void callbackOfAJoiningNodesFunctionCallShouldNotRunOnTheTimer(boolean stop, CapturedOutput output) {
+		ApplicationContext joining = startJoining();
+		CompletableFuture<String> thread = threadOfCallback(joining.getBean(ErlangRpc.class)
 			.call(NodeName.of("missing@127.0.0.1"), "erlang", "node", List.of(), String.class, RECOVERY));
 		this.shortage.begin();
-		endAfterFailureOf("gossip-rpc");
+		this.shortage.awaitFailure("gossip-rpc");
+		if (stop) {
+			Cluster.service(joining).stop();
+		}
+		this.shortage.end();
 		assertThat(thread).succeedsWithin(RECOVERY, InstanceOfAssertFactories.STRING).startsWith("gossip-rpc");
 		assertLoggedOnce(output);
+	}
+
+	@Test
+	void functionCallThatGetsAThreadAfterItsTimeoutShouldNotBeSent() {
+		ApplicationContext joining = startJoining();
+		NodeName later = NodeName.of("node1@127.0.0.1");
+		CompletableFuture<String> call = joining.getBean(ErlangRpc.class)
+			.call(later, "erlang", "node", List.of(), String.class, Duration.ofMillis(500));
+		this.shortage.begin();
+		this.shortage.awaitFailure("gossip-rpc");
+		assertThat(Cluster.service(this.cluster.start(Prices.class)).getNodeName()).isEqualTo(later);
+		this.shortage.end();
+		assertThat(call).failsWithin(RECOVERY).withThrowableThat().withMessageContaining("before it could be sent");
 	}
 
 	private ApplicationContext startJoining(String... properties) {
