@@ -1,27 +1,22 @@
 package io.macula.gossip.autoconfigure.metadata;
 
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.Internal;
 import io.macula.gossip.support.OptionalClass;
+import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
-import org.springframework.boot.context.properties.bind.handler.IgnoreTopLevelConverterNotFoundBindHandler;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.SmartApplicationListener;
-import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
-import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.MutablePropertySources;
-import org.springframework.core.env.PropertySource;
+import org.springframework.util.ObjectUtils;
 
 /**
  * The values of {@code macula.gossip.metadata.*}, which are published again when Spring
@@ -30,14 +25,15 @@ import org.springframework.core.env.PropertySource;
 @Internal
 public class ConfiguredMetadata implements SmartApplicationListener {
 
-	private static final String NAME = "macula.gossip.metadata";
-
 	private final ApplicationContext context;
+
+	private final BoundSources sources;
 
 	private volatile Map<String, String> values;
 
 	public ConfiguredMetadata(ApplicationContext context, Map<String, String> values) {
 		this.context = context;
+		this.sources = new BoundSources(context);
 		this.values = new LinkedHashMap<>(values);
 	}
 
@@ -52,15 +48,12 @@ public class ConfiguredMetadata implements SmartApplicationListener {
 
 	/**
 	 * Bind the map from scratch. Rebinding the properties bean would keep entries that
-	 * were removed. Before Spring Boot 4.2, an empty heading has no converter.
+	 * were removed.
 	 */
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
-		Binder binder = binder();
-		boolean emptyHeading = binder.bind(NAME, String.class).map(String::isBlank).orElseGet(() -> false);
-		Map<String, String> bound = binder
-			.bind(NAME, Bindable.mapOf(String.class, String.class),
-					emptyHeading ? new IgnoreTopLevelConverterNotFoundBindHandler() : BindHandler.DEFAULT)
+		Map<String, String> bound = this.sources.binder()
+			.bind("macula.gossip.metadata", Bindable.mapOf(String.class, String.class), new EmptyHeading())
 			.orElseGet(Map::of);
 		if (!bound.equals(this.values)) {
 			this.values = bound;
@@ -70,30 +63,27 @@ public class ConfiguredMetadata implements SmartApplicationListener {
 		}
 	}
 
-	/**
-	 * Choose the sources as Spring Boot does for a properties bean: those of the only
-	 * placeholder configurer, which can be more than the environment.
-	 */
-	private Binder binder() {
-		Collection<PropertySourcesPlaceholderConfigurer> configurers = this.context
-			.getBeansOfType(PropertySourcesPlaceholderConfigurer.class, false, false)
-			.values();
-		if (configurers.size() != 1
-				|| !(this.context.getEnvironment() instanceof ConfigurableEnvironment environment)) {
-			return Binder.get(this.context.getEnvironment());
-		}
-		MutablePropertySources sources = new MutablePropertySources();
-		for (PropertySource<?> applied : configurers.iterator().next().getAppliedPropertySources()) {
-			// The configurer may have a copy of a source that the refresh has replaced
-			sources
-				.addLast(Objects.requireNonNullElse(environment.getPropertySources().get(applied.getName()), applied));
-		}
-		return new Binder(ConfigurationPropertySources.from(sources), new PropertySourcesPlaceholdersResolver(sources));
-	}
-
 	@Override
 	public boolean supportsAsyncExecution() {
 		return false;
+	}
+
+	/**
+	 * Before Spring Boot 4.2, a heading without entries has no converter.
+	 */
+	private static final class EmptyHeading implements BindHandler {
+
+		@Override
+		public @Nullable Object onFailure(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
+				Exception error) throws Exception {
+			ConfigurationProperty property = context.getConfigurationProperty();
+			if (context.getDepth() == 0 && property != null && property.getName().equals(name)
+					&& ObjectUtils.isEmpty(property.getValue())) {
+				return null;
+			}
+			throw error;
+		}
+
 	}
 
 }

@@ -19,10 +19,13 @@ import org.springframework.beans.factory.xml.XmlBeanDefinitionReader;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.context.environment.EnvironmentManager;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.io.FileSystemResource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,6 +37,8 @@ import static org.assertj.core.api.Assertions.assertThatException;
  */
 @ExtendWith(OutputCaptureExtension.class)
 class MetadataRefreshContractTests {
+
+	private static final String NAME = "macula.gossip.metadata";
 
 	private static final String YAML = """
 			macula.gossip.metadata:
@@ -88,20 +93,60 @@ class MetadataRefreshContractTests {
 
 	@Test
 	void refreshShouldReadTheNewFilesAlthoughTheConfigurerHasACopyOfTheSources() throws IOException {
-		ApplicationContext context = start(YAML.formatted(1), (beans) -> {
-			PropertySourcesPlaceholderConfigurer configurer = new PropertySourcesPlaceholderConfigurer();
-			configurer.setPropertySources(beans.getEnvironment().getPropertySources());
-			beans.registerBean(PropertySourcesPlaceholderConfigurer.class, () -> configurer);
-		});
+		ApplicationContext context = start(YAML.formatted(1), configurerWithACopy((sources) -> {
+		}));
 		refresh(context, "macula.gossip.metadata.weight: \"2\"\n");
 		assertThat(metadata(context)).isEqualTo(Map.of("weight", "2"));
 	}
 
 	@Test
-	void headingWithAValueShouldFailTheRefreshAndKeepTheMetadata() throws IOException {
+	void refreshShouldFollowAddedAndRemovedSourcesAlthoughTheConfigurerHasACopy() throws IOException {
+		String first = YAML.formatted(1) + "---\n";
+		ApplicationContext context = start(first + YAML.formatted(2), configurerWithACopy((sources) -> {
+		}));
+		refresh(context, YAML.formatted(1));
+		assertThat(metadata(context)).containsEntry("weight", "1");
+		refresh(context, first + first + YAML.formatted(3));
+		assertThat(metadata(context)).containsEntry("weight", "3");
+		context.getBean(EnvironmentManager.class).setProperty(NAME + ".weight", "4");
+		assertThat(metadata(context)).containsEntry("weight", "4");
+	}
+
+	@Test
+	void sourcesThatTheConfigurerAddsToItsCopyShouldKeepTheirPrecedence() throws IOException {
+		ApplicationContext context = start(YAML.formatted(1), configurerWithACopy((sources) -> {
+			sources.addFirst(new MapPropertySource("overrides", Map.of(NAME + ".branch", "main")));
+			sources.addLast(new MapPropertySource("defaults", Map.of(NAME + ".zone", "north", NAME + ".weight", "0")));
+		}));
+		assertThat(metadata(context)).isEqualTo(Map.of("zone", "north", "branch", "main", "weight", "1"));
+		refresh(context, YAML.formatted(2));
+		assertThat(metadata(context)).isEqualTo(Map.of("zone", "north", "branch", "main", "weight", "2"));
+	}
+
+	@Test
+	void sourceWithTheNameOfAConfigurersSourceShouldHideNoEntries() throws IOException {
+		ApplicationContext context = start(YAML.formatted(1), source("environmentProperties", Map.of("shelf", "1")));
+		refresh(context, YAML.formatted(2));
+		assertThat(metadata(context)).isEqualTo(Map.of("branch", "none", "weight", "2"));
+	}
+
+	/**
+	 * Before Spring Boot 4.2, empty braces in {@code SPRING_APPLICATION_JSON} are such a
+	 * value.
+	 */
+	@Test
+	void headingWhoseValueIsAMapShouldNotFailTheRefresh() throws IOException {
+		ApplicationContext context = start(YAML.formatted(1), source("own", Map.of(NAME, Map.of())));
+		refresh(context, YAML.formatted(2));
+		assertThat(metadata(context)).isEqualTo(Map.of("branch", "none", "weight", "2"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "weight=2", "' '" })
+	void headingWithAValueShouldFailTheRefreshAndKeepTheMetadata(String value) throws IOException {
 		ApplicationContext context = start(YAML.formatted(1), (beans) -> {
 		});
-		assertThatException().isThrownBy(() -> refresh(context, "macula.gossip.metadata: weight=2\n"));
+		assertThatException().isThrownBy(() -> refresh(context, NAME + ": " + value + "\n"));
 		assertThat(metadata(context)).isEqualTo(Map.of("branch", "none", "weight", "1"));
 	}
 
@@ -109,6 +154,20 @@ class MetadataRefreshContractTests {
 		PropertySourcesPlaceholderConfigurer configurer = new PropertySourcesPlaceholderConfigurer();
 		configurer.setLocation(new FileSystemResource(writeOwnProperties()));
 		return (beans) -> beans.registerBean(name, PropertySourcesPlaceholderConfigurer.class, () -> configurer);
+	}
+
+	private static Consumer<GenericApplicationContext> configurerWithACopy(Consumer<MutablePropertySources> change) {
+		return (beans) -> {
+			MutablePropertySources sources = new MutablePropertySources(beans.getEnvironment().getPropertySources());
+			change.accept(sources);
+			PropertySourcesPlaceholderConfigurer configurer = new PropertySourcesPlaceholderConfigurer();
+			configurer.setPropertySources(sources);
+			beans.registerBean(PropertySourcesPlaceholderConfigurer.class, () -> configurer);
+		};
+	}
+
+	private static Consumer<GenericApplicationContext> source(String name, Map<String, Object> properties) {
+		return (beans) -> beans.getEnvironment().getPropertySources().addLast(new MapPropertySource(name, properties));
 	}
 
 	private Consumer<GenericApplicationContext> xmlConfigurer() throws IOException {
