@@ -20,6 +20,8 @@ import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.support.PrivateScheduler;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.context.Lifecycle;
+
 /**
  * Tracks the problems that keep a session from sending or receiving announcements on the
  * interfaces in use. Thread-safe.
@@ -51,7 +53,7 @@ public final class Diagnosis {
 
 	private volatile long lastTickAt;
 
-	private boolean blockReported;
+	private boolean blockExplained;
 
 	private volatile @Nullable String receiveFailure;
 
@@ -76,6 +78,7 @@ public final class Diagnosis {
 		this.keyMismatch = new KeyMismatch(settings);
 		this.expectsLoopback = settings.callbacks().peerSources().isEmpty();
 		this.lastTickAt = now;
+		this.blockExplained = isSchedulerStopped();
 	}
 
 	/**
@@ -92,7 +95,7 @@ public final class Diagnosis {
 
 	public synchronized void ticked(long now) {
 		this.lastTickAt = now;
-		this.blockReported = false;
+		this.blockExplained = false;
 	}
 
 	/**
@@ -100,13 +103,23 @@ public final class Diagnosis {
 	 * again.
 	 */
 	public synchronized @Nullable String takeUnreportedBlock(long now) {
-		if (this.blockReported || !isLoopBlocked(now)
+		if (this.blockExplained || !isLoopBlocked(now)
 				|| this.settings.collaborators().taskScheduler() instanceof PrivateScheduler) {
 			return null;
 		}
-		this.blockReported = true;
+		this.blockExplained = true;
+		if (isSchedulerStopped()) {
+			return null;
+		}
 		return "Cluster '%s': the gossip loop has not run for %d ms, which makes health DOWN and pauses failure detection. Unless this process was paused, another task has blocked its TaskScheduler. Give the loop a scheduler of its own: do not name a shared bean gossipTaskScheduler."
 			.formatted(this.settings.cluster(), Duration.ofNanos(now - this.lastTickAt).toMillis());
+	}
+
+	/**
+	 * Spring can stop the scheduler before this node, and restart it after this node.
+	 */
+	private boolean isSchedulerStopped() {
+		return this.settings.collaborators().taskScheduler() instanceof Lifecycle lifecycle && !lifecycle.isRunning();
 	}
 
 	private boolean isLoopBlocked(long now) {

@@ -17,6 +17,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.test.util.ReflectionTestUtils;
@@ -77,6 +78,39 @@ class OwnSchedulerContractTests {
 	void idleSchedulerOfTheApplicationShouldGetNoWarning(CapturedOutput output) {
 		assertStaysUp(start(scheduler(NAME)));
 		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	/**
+	 * In a restart, Spring starts the service before the scheduler if a bean of an
+	 * earlier phase depends on it.
+	 */
+	@Test
+	void schedulerThatSpringHasPausedShouldGetTheWarningOnlyForALaterJob(CapturedOutput output) {
+		ApplicationContext context = start(scheduler(NAME));
+		ThreadPoolTaskScheduler scheduler = context.getBean(NAME, ThreadPoolTaskScheduler.class);
+		Lifecycle application = (Lifecycle) context;
+		application.stop();
+		Cluster.service(context).start();
+		awaitHealth(context, "DOWN");
+		application.start();
+		awaitHealth(context, "UP");
+		assertStaysUp(context);
+		assertThat(Warnings.in(output)).isEmpty();
+		block(scheduler);
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(20))
+			.untilAsserted(() -> assertThat(Warnings.in(output)).singleElement().asString().contains(NAME));
+	}
+
+	@Test
+	void schedulerThatHasStoppedShouldNotBeReportedAsBlocked(CapturedOutput output) {
+		ApplicationContext context = start(scheduler(NAME));
+		context.getBean(NAME, ThreadPoolTaskScheduler.class).stop();
+		awaitHealth(context, "DOWN");
+		Awaitility.await()
+			.during(Duration.ofSeconds(6))
+			.atMost(Duration.ofSeconds(20))
+			.untilAsserted(() -> assertThat(Warnings.in(output)).isEmpty());
 	}
 
 	/**
