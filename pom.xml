@@ -6,7 +6,7 @@
 
 	<groupId>io.macula</groupId>
 	<artifactId>macula-gossip-parent</artifactId>
-	<version>0.7.7</version>
+	<version>0.7.8</version>
 	<packaging>pom</packaging>
 
 	<name>macula-gossip</name>
