@@ -100,7 +100,8 @@ public interface GossipClusterService extends SmartLifecycle {
 	Set<NodeName> getDiscovered();
 
 	/**
-	 * Return the names of the nodes that are up.
+	 * Return the names of the nodes that are up. Those that are trusted are in
+	 * {@link #getTrustedNodes()} by then.
 	 * @return a copy sorted by name, excluding this node
 	 */
 	Set<NodeName> getConnected();
@@ -142,6 +143,9 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * others yet. That lasts two intervals, or up to eight while nodes are
 	 * {@linkplain #isConnecting() connecting}. A node that has peers, is not among them
 	 * and has found no other node waits for them first, for up to a minute.
+	 * <p>
+	 * Ask this first, and read the nodes second. The link that ends joining can come
+	 * between the two calls, so nodes that were read earlier may lack it.
 	 * @return whether it is still joining; {@code false} if it is not running
 	 */
 	default boolean isJoining() {

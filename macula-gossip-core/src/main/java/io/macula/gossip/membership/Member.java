@@ -32,8 +32,9 @@ public record Member(NodeName name, NodeState state, InetAddress address, int po
 
 	/**
 	 * Return a copy in the discovered state, as it was before the node came up.
+	 * @return the copy
 	 */
-	Member notUpYet() {
+	public Member notUpYet() {
 		return new Member(this.name, NodeState.DISCOVERED, this.address, this.port, this.discoveredAt, null,
 				this.lastHeardAt, null, this.published);
 	}

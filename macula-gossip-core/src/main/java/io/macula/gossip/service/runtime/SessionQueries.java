@@ -23,7 +23,9 @@ import io.macula.gossip.service.peers.Peers;
 import io.macula.gossip.support.JoinWindow;
 
 /**
- * Answers the service's queries about one session, without the loop's lock. Thread-safe.
+ * Answers the service's queries about one session, without the loop's lock. A member is
+ * up in the table before its effect has run, so the queries show it as connecting until
+ * {@link TrustedNodes} has it. Thread-safe.
  */
 public final class SessionQueries {
 
@@ -113,16 +115,20 @@ public final class SessionQueries {
 
 	/**
 	 * Return whether any node is announcing itself that is not up yet but may still come
-	 * up.
+	 * up, or is up and not listed yet.
 	 */
 	public boolean isConnecting() {
 		long now = this.state.settings().transport().nanoTime();
 		MembershipView view = this.loop.view();
 		return view.members()
 			.stream()
-			.anyMatch((member) -> member.state() == NodeState.DISCOVERED
-					&& now - member.lastHeardAt() < 2 * this.state.settings().interval().toNanos()
-					&& this.state.departures().cause(member) == null && !view.isExcluded(member.name()));
+			.anyMatch((member) -> (member.state() != NodeState.DISCOVERED) ? !isListed(member)
+					: now - member.lastHeardAt() < 2 * this.state.settings().interval().toNanos()
+							&& this.state.departures().cause(member) == null && !view.isExcluded(member.name()));
+	}
+
+	private boolean isListed(Member member) {
+		return this.state.trusted().isListed(member.name());
 	}
 
 	/**
@@ -184,7 +190,7 @@ public final class SessionQueries {
 	 */
 	private GossipNode current(Member member) {
 		if (member.state() != NodeState.DISCOVERED) {
-			return this.state.toNode(member);
+			return this.state.toNode(isListed(member) ? member : member.notUpYet());
 		}
 		String cause = this.state.departures().cause(member);
 		if (cause == null) {

@@ -46,6 +46,9 @@ final class TrustedNodes {
 
 	private final Map<NodeName, GossipNode> connected = new ConcurrentHashMap<>();
 
+	/** The nodes that queries may show as up, whether or not they are trusted. */
+	private final Set<NodeName> listed = ConcurrentHashMap.newKeySet();
+
 	private final Set<NodeName> warned = ConcurrentHashMap.newKeySet();
 
 	/** Their trust must outlast the loss of a local address. */
@@ -120,7 +123,10 @@ final class TrustedNodes {
 		if (isTrusted(address)) {
 			this.trustedOnce.add(node.name());
 		}
-		changed();
+		// After the snapshot is outdated, and before a watcher can ask
+		this.changes.incrementAndGet();
+		this.listed.add(node.name());
+		runWatchers();
 		return before == null || before.isReady() != node.isReady() || !before.metadata().equals(node.metadata())
 				|| !Objects.equals(before.application(), node.application());
 	}
@@ -130,10 +136,20 @@ final class TrustedNodes {
 	 * @return whether it was trusted while it was up
 	 */
 	boolean remove(NodeName node) {
+		this.listed.remove(node);
 		GossipNode removed = this.connected.remove(node);
 		this.warned.remove(node);
 		changed();
 		return this.trustedOnce.remove(node) || ((removed != null) ? isTrusted(removed.address()) : trustsAll());
+	}
+
+	/**
+	 * Return whether a node has been added, so that {@link #list()} has it if it is
+	 * trusted. Unlike that method, this one takes no lock and runs none of the
+	 * application's code.
+	 */
+	boolean isListed(NodeName node) {
+		return this.listed.contains(node);
 	}
 
 	void untrustedDeparture(NodeDownEvent event) {
@@ -166,6 +182,10 @@ final class TrustedNodes {
 
 	private void changed() {
 		this.changes.incrementAndGet();
+		runWatchers();
+	}
+
+	private void runWatchers() {
 		this.local.watchers().forEach(Runnable::run);
 	}
 
