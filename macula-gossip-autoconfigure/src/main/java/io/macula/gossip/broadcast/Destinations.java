@@ -57,9 +57,11 @@ final class Destinations {
 	 * @return the outboxes that have something to send
 	 */
 	synchronized List<Outbox> offer(PackedItem item, Audience audience, Receipt receipt, Joining.Hold hold) {
+		boolean holdsReceipt = hold == Joining.Hold.ITEM_AND_RECEIPT;
+		boolean connecting = holdsReceipt && this.cluster.isConnecting();
 		update();
-		if (hold != Joining.Hold.NO && !this.held.add(item, audience, receipt,
-				hold == Joining.Hold.ITEM_AND_RECEIPT && !isFound(audience))) {
+		if (hold != Joining.Hold.NO
+				&& !this.held.add(item, audience, receipt, holdsReceipt && (connecting || !isConnected(audience)))) {
 			this.overflowed.run();
 		}
 		this.published.merge(audience, 1L, Long::sum);
@@ -88,7 +90,9 @@ final class Destinations {
 	}
 
 	synchronized List<Receipt> takeReceipts(boolean onlyOfFoundAudiences) {
-		return this.held.takeReceipts((audience) -> !onlyOfFoundAudiences || isFound(audience));
+		boolean connecting = onlyOfFoundAudiences && this.cluster.isConnecting();
+		update();
+		return this.held.takeReceipts((audience) -> !onlyOfFoundAudiences || (!connecting && isConnected(audience)));
 	}
 
 	/**
@@ -103,9 +107,8 @@ final class Destinations {
 		return this.held.takeReceipts((audience) -> true);
 	}
 
-	private boolean isFound(Audience audience) {
-		return this.connected.values().stream().anyMatch((destination) -> audience.includes(destination.application))
-				&& !this.cluster.isConnecting();
+	private boolean isConnected(Audience audience) {
+		return this.connected.values().stream().anyMatch((destination) -> audience.includes(destination.application));
 	}
 
 	synchronized List<Outbox> connected() {

@@ -1,5 +1,6 @@
 package io.macula.gossip.broadcast;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.macula.gossip.GossipClusterService;
@@ -68,9 +69,10 @@ final class Joining {
 	 * Serve the nodes that have connected, and return whether joining is over.
 	 */
 	private boolean catchUp() {
-		this.destinations.connected().forEach(Outbox::send);
 		Hold hold = hold();
-		this.destinations.takeReceipts(hold != Hold.ITEM).forEach(Receipt::seal);
+		List<Receipt> receipts = this.destinations.takeReceipts(hold != Hold.ITEM);
+		this.destinations.connected().forEach(Outbox::send);
+		receipts.forEach(Receipt::seal);
 		return hold == Hold.NO;
 	}
 

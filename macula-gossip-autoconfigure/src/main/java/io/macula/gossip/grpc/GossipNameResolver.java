@@ -125,20 +125,21 @@ final class GossipNameResolver extends NameResolver {
 		this.resolving = true;
 		this.resolved = this.cluster.getTrustedNodes();
 		Executor offload = new RetryingExecutor(Objects.requireNonNull(this.args.getOffloadExecutor()));
-		CompletableFuture.supplyAsync(this::lookUp, offload).whenCompleteAsync((addresses, failure) -> {
+		CompletableFuture.supplyAsync(this::lookUp, offload).whenCompleteAsync((found, failure) -> {
 			this.resolving = false;
 			if (this.listener != null && failure != null) {
 				this.listener.onError(unavailable().withCause(failure));
 			}
 			else if (this.listener != null) {
-				report(addresses, this.listener);
+				report(found, this.listener);
 			}
 			update();
 		}, this.args.getSynchronizationContext());
 	}
 
-	private void report(List<EquivalentAddressGroup> addresses, Listener2 listener) {
-		boolean callsWait = addresses.isEmpty() && new JoinProgress(this.cluster).isFindingNodes();
+	private void report(LookUp found, Listener2 listener) {
+		List<EquivalentAddressGroup> addresses = found.addresses();
+		boolean callsWait = addresses.isEmpty() && found.findingNodes();
 		if (callsWait || !this.problems.isEmpty()) {
 			retryLater();
 		}
@@ -179,8 +180,9 @@ final class GossipNameResolver extends NameResolver {
 			.withDescription("The cluster has no ready instance of '%s' with a gRPC server".formatted(this.service));
 	}
 
-	private List<EquivalentAddressGroup> lookUp() {
+	private LookUp lookUp() {
 		this.startNode.run();
+		boolean findingNodes = new JoinProgress(this.cluster).isFindingNodes();
 		List<GossipNode> nodes = this.cluster.getTrustedNodes();
 		String key = ServiceNames.resolve(this.service, nodes);
 		List<EquivalentAddressGroup> addresses = new ArrayList<>();
@@ -200,7 +202,16 @@ final class GossipNameResolver extends NameResolver {
 		}
 		problems.stream().filter((problem) -> !this.problems.contains(problem)).forEach(logger::warn);
 		this.problems = problems;
-		return addresses;
+		return new LookUp(addresses, findingNodes);
+	}
+
+	/**
+	 * The result of a look-up.
+	 *
+	 * @param addresses those of the instances
+	 * @param findingNodes whether the node was in its first intervals before it read them
+	 */
+	private record LookUp(List<EquivalentAddressGroup> addresses, boolean findingNodes) {
 	}
 
 }

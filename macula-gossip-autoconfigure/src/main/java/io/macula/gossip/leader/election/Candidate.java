@@ -89,6 +89,10 @@ final class Candidate {
 		return this.election;
 	}
 
+	boolean hasTicket() {
+		return this.election != null && this.election.claim().hasTicket();
+	}
+
 	JobState jobs() {
 		return this.jobs;
 	}
@@ -189,8 +193,7 @@ final class Candidate {
 		Map<NodeName, ?> peers = this.lostLeaders.addTo(links, election, view.cluster(), now);
 		election.history().linksChange(peers, view.cluster()::hasLeft);
 		election.setStopping(!active || view.closing());
-		election.step(peers, active && view.ready(), !election.claim().hasTicket() && view.cluster().isConnecting(),
-				view.cluster().isJoining(), now);
+		election.step(peers, active && view.ready(), view.connecting(), view.joining(), now);
 		return election;
 	}
 
@@ -316,9 +319,13 @@ final class Candidate {
 	 * it came up; the same object for as long as they do not change
 	 * @param ready whether this node accepts traffic
 	 * @param closing whether its context has begun to close
+	 * @param connecting whether nodes were connecting before the instances were read;
+	 * {@code false} for a candidate that has a ticket
+	 * @param joining whether this node was joining before the instances were read
 	 * @param cluster has the rest
 	 */
-	record View(NodeName self, Map<NodeName, ?> instances, boolean ready, boolean closing, ClusterState cluster) {
+	record View(NodeName self, Map<NodeName, ?> instances, boolean ready, boolean closing, boolean connecting,
+			boolean joining, ClusterState cluster) {
 	}
 
 	/**

@@ -210,6 +210,10 @@ final class ElectionLoop {
 	}
 
 	void decide() {
+		boolean elects = this.override == null && this.settings.candidate();
+		// This question scans all members, and a ticket makes it irrelevant
+		boolean connecting = elects && !this.candidate.hasTicket() && this.cluster.isConnecting();
+		boolean joining = elects && this.cluster.isJoining();
 		ClusterState.Inputs inputs = readInputs();
 		if (!inputs.equals(this.inputs)) {
 			this.links = instancesAmong(inputs.nodes());
@@ -225,8 +229,8 @@ final class ElectionLoop {
 			return;
 		}
 		this.candidate.step((self != null)
-				? new Candidate.View(self, this.links, inputs.ready(), this.closing, this.cluster) : null, this.running,
-				now);
+				? new Candidate.View(self, this.links, inputs.ready(), this.closing, connecting, joining, this.cluster)
+				: null, this.running, now);
 		Election election = this.candidate.election();
 		this.outcome = new Outcome((election != null) ? election.leader(now) : null,
 				election != null && election.isLeader(now), now);

@@ -435,6 +435,9 @@ final class SimulatedElection {
 
 		@Override
 		public boolean isConnecting() {
+			if (this.candidate.hasTicket()) {
+				throw new AssertionError("A candidate that has a ticket must not scan the members");
+			}
 			return false;
 		}
 
