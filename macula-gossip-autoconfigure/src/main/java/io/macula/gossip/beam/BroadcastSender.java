@@ -1,8 +1,11 @@
 package io.macula.gossip.beam;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 import io.macula.gossip.GossipClusterService;
@@ -20,6 +23,11 @@ final class BroadcastSender {
 
 	private static final int MAX_HELD_BYTES = 8 * 1024 * 1024;
 
+	/**
+	 * How long a new node has to report its groups. One without the scope never does.
+	 */
+	private static final Duration GROUPS_TIMEOUT = Duration.ofSeconds(1);
+
 	private final GossipClusterService cluster;
 
 	private final PgScope scope;
@@ -32,6 +40,9 @@ final class BroadcastSender {
 
 	/** The members that have been sent all that is held. */
 	private final Set<NodeName> served = new HashSet<>();
+
+	/** When each node was first found without a report, while messages are held. */
+	private final Map<NodeName, Long> awaitedSince = new HashMap<>();
 
 	private boolean servedElixir;
 
@@ -51,7 +62,7 @@ final class BroadcastSender {
 	 */
 	List<NodeName> send(Term message) {
 		synchronized (this) {
-			if (new JoinProgress(this.cluster).isStarting()) {
+			if (isFindingMembers()) {
 				List<NodeName> queued = sendTo(catchUp(), message);
 				hold(message);
 				return queued;
@@ -88,11 +99,35 @@ final class BroadcastSender {
 	 */
 	synchronized void update() {
 		if (isHolding()) {
+			boolean finding = isFindingMembers();
 			catchUp();
-			if (!new JoinProgress(this.cluster).isStarting()) {
+			if (!finding) {
 				release();
 			}
 		}
+	}
+
+	private boolean isFindingMembers() {
+		boolean starting = new JoinProgress(this.cluster).isStarting();
+		// Also while starting, so that the wait for a node that links at once ends first
+		return awaitsGroups() || starting;
+	}
+
+	/**
+	 * A late link ends joining one round trip before its node has reported its groups.
+	 */
+	private synchronized boolean awaitsGroups() {
+		if (!isHolding()) {
+			return false;
+		}
+		long now = System.nanoTime();
+		List<NodeName> silent = this.scope.otherNodes()
+			.stream()
+			.filter((node) -> !this.scope.hasReportedGroups(node))
+			.toList();
+		silent.forEach((node) -> this.awaitedSince.putIfAbsent(node, now));
+		return silent.stream()
+			.anyMatch((node) -> now - this.awaitedSince.getOrDefault(node, now) < GROUPS_TIMEOUT.toNanos());
 	}
 
 	private List<NodeName> catchUp() {
@@ -123,6 +158,7 @@ final class BroadcastSender {
 	 */
 	void flush() {
 		new JoinProgress(this.cluster).awaitBeforeLeaving(() -> !isHolding());
+		JoinProgress.await(() -> !awaitsGroups());
 		update();
 		release();
 	}
@@ -137,6 +173,7 @@ final class BroadcastSender {
 		}
 		this.held.clear();
 		this.served.clear();
+		this.awaitedSince.clear();
 		this.servedElixir = false;
 		this.heldBytes = 0;
 		this.notHeld = 0;

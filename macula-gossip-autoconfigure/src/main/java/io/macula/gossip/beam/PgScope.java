@@ -112,6 +112,10 @@ final class PgScope implements GossipMessageHandler, ChecksSenders {
 		this.groups.remove(node);
 	}
 
+	boolean hasReportedGroups(NodeName node) {
+		return this.groups.containsKey(node);
+	}
+
 	/**
 	 * Return the groups that a node has joined.
 	 */
@@ -132,7 +136,7 @@ final class PgScope implements GossipMessageHandler, ChecksSenders {
 		if (tuple.get(0).equals(DISCOVER)) {
 			renewTimer(node);
 			sync(node);
-			if (!this.groups.containsKey(node)) {
+			if (!hasReportedGroups(node)) {
 				discover(node);
 			}
 		}
