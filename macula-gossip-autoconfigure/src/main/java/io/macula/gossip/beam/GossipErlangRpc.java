@@ -161,8 +161,9 @@ public final class GossipErlangRpc implements ErlangRpc {
 		if (Standalone.isActive(this.cluster)) {
 			return "this node is standalone; remove macula.gossip.standalone to link with other nodes";
 		}
-		if (this.cluster.getConnected().contains(node)) {
-			return "the node is not trusted, because no secret or cookie is set";
+		// It may have come up since the call found it missing
+		if (this.cluster.getConnected().contains(node) && !isTrusted(node)) {
+			return "the node is not trusted, because the cluster is open and the node is on another machine; close the cluster as the warning at start-up says, or set macula.gossip.trust-open-cluster=true if you trust the whole network";
 		}
 		return "the node is not connected; " + (this.nodesListed
 				? "check that it runs, and use its real name. Connected nodes: "

@@ -10,8 +10,11 @@ import java.util.function.UnaryOperator;
 
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.NodeName;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.actuate.GossipEndpoint;
+import io.macula.gossip.beam.ErlangRpc;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.SettingNames;
 import io.macula.gossip.service.GossipClusterBuilder;
@@ -95,6 +98,24 @@ class InMemoryFirstClusterContractTests {
 			this.network.advance(Duration.ofMinutes(2));
 			assertThat(lines(output, UNLINKED)).hasSizeBetween(1, 4);
 			assertThat(endpoint(context).warnings()).filteredOn((warning) -> warning.contains(UNLINKED)).hasSize(50);
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(
+			strings = { "trust-open-cluster=false", "secret=hush,macula.gossip.distribution.accepted-cookies=macula" })
+	void inAnOpenClusterANodeOnAnotherMachineShouldBeUpButNotCalled(String settings) {
+		this.contextRunner.withPropertyValues(("macula.gossip." + settings).split(",")).run((context) -> {
+			GossipClusterService service = Cluster.service(context);
+			NodeName remote = this.network.join("shop@192.0.2.1").name();
+			assertThat(service.getConnected()).containsExactly(remote);
+			assertThat(service.getTrustedNodes()).extracting(GossipNode::name).doesNotContain(remote);
+			assertThat(service.isConnecting()).as("whether it prolongs joining").isFalse();
+			assertThat(context.getBean(ErlangRpc.class)
+				.call(remote, "erlang", "node", List.of(), String.class, Duration.ofMillis(100)))
+				.failsWithin(Duration.ofSeconds(20))
+				.withThrowableThat()
+				.withMessageContaining("the cluster is open and the node is on another machine");
 		});
 	}
 
