@@ -33,7 +33,11 @@ final class ElixirCluster implements AutoCloseable {
 	private ElixirNode elixir;
 
 	ConfigurableApplicationContext start(String name, Class<?> source, String... properties) {
-		ConfigurableApplicationContext context = new SpringApplicationBuilder(source).web(WebApplicationType.NONE)
+		return start(name, new SpringApplicationBuilder(source), properties);
+	}
+
+	ConfigurableApplicationContext start(String name, SpringApplicationBuilder application, String... properties) {
+		ConfigurableApplicationContext context = application.web(WebApplicationType.NONE)
 			.properties(properties(name))
 			.registerShutdownHook(false)
 			.run(Stream.of(properties).map((property) -> "--" + property).toArray(String[]::new));
@@ -59,6 +63,26 @@ final class ElixirCluster implements AutoCloseable {
 		ElixirNode node = new ElixirNode(name, this.epmdPort);
 		this.nodes.add(node);
 		return node;
+	}
+
+	/**
+	 * Start an Elixir node with the PubSub, whose shell subscribes to the topic "out".
+	 */
+	ElixirNode startPhoenix() throws InterruptedException {
+		ElixirNode elixir = startElixir(ELIXIR);
+		elixir.eval(
+				"PubSubs.start_scope(); PubSubs.start(MyApp.PubSub, 1); Phoenix.PubSub.subscribe(MyApp.PubSub, \"out\")");
+		return elixir;
+	}
+
+	/**
+	 * Make a node announce itself to this cluster's port. It dials nobody.
+	 */
+	void announce(ElixirNode node) throws InterruptedException {
+		node.eval(
+				("{:ok, socket} = :gen_udp.open(0, active: false, ip: {127, 0, 0, 1}, multicast_if: {127, 0, 0, 1}, multicast_ttl: 0); "
+						+ ":timer.apply_interval(200, :gen_udp, :send, [socket, {230, 1, 1, 251}, %d, \"MACULA_GOSSIP:#{node()}\"])")
+					.formatted(this.port));
 	}
 
 	void connect(ApplicationContext context) {

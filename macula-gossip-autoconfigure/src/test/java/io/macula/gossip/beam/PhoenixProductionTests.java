@@ -70,7 +70,7 @@ class PhoenixProductionTests {
 	@Test
 	void whenApplicationExitsRightAfterStartUpShouldDeliverItsBroadcastsInOrder(CapturedOutput output)
 			throws Exception {
-		ElixirNode elixir = startPhoenix();
+		ElixirNode elixir = this.cluster.startPhoenix();
 		ConfigurableApplicationContext tool = this.cluster.start("a", Tool.class, LISTED);
 		assertThat(tool.getBean(Tool.class).sum).succeedsWithin(TIMEOUT).isEqualTo(3);
 		tool.close();
@@ -93,7 +93,7 @@ class PhoenixProductionTests {
 
 	@Test
 	void whenBroadcastsArriveInABurstShouldDeliverAllOfThemToTheListener() throws Exception {
-		ElixirNode elixir = startPhoenix();
+		ElixirNode elixir = this.cluster.startPhoenix();
 		ApplicationContext jvm = this.cluster.start("a", Rows.class, LISTED);
 		elixir.await("length(Shell.members())", "1");
 		elixir.eval(
@@ -109,8 +109,8 @@ class PhoenixProductionTests {
 
 	@Test
 	void whenRpcReturnsAnInvalidEctoChangesetShouldReportItsValidationErrors() throws Exception {
-		startPhoenix().eval(
-				"defmodule Users do def create, do: {:error, %{__struct__: Ecto.Changeset, data: String.duplicate(\"hush\", 500), errors: [email: {\"is taken\", []}], changes: %{lines: [%{__struct__: Ecto.Changeset, errors: [price: {\"is invalid\", []}]}]}}} end; :ok");
+		this.cluster.startPhoenix()
+			.eval("defmodule Users do def create, do: {:error, %{__struct__: Ecto.Changeset, data: String.duplicate(\"hush\", 500), errors: [email: {\"is taken\", []}], changes: %{lines: [%{__struct__: Ecto.Changeset, errors: [price: {\"is invalid\", []}]}]}}} end; :ok");
 		ErlangRpc rpc = this.cluster.start("a", Rows.class, LISTED).getBean(ErlangRpc.class);
 		assertThatException()
 			.isThrownBy(rpc.callOk(ElixirCluster.ELIXIR, "Users", "create", List.of(), Object.class, TIMEOUT)::join)
@@ -121,7 +121,7 @@ class PhoenixProductionTests {
 	@Test
 	@Requires(Unix.class)
 	void jvmShouldReconnectWithoutWarningsAfterAFrozenElixirNodeIsReplaced(CapturedOutput output) throws Exception {
-		ElixirNode elixir = startPhoenix();
+		ElixirNode elixir = this.cluster.startPhoenix();
 		GossipClusterService service = this.cluster.start("a", Rows.class, LISTED).getBean(GossipClusterService.class);
 		Awaitility.await().until(() -> !service.getConnected().isEmpty());
 		elixir.signal("STOP");
@@ -135,7 +135,7 @@ class PhoenixProductionTests {
 			.atMost(TIMEOUT)
 			.during(Duration.ofSeconds(8))
 			.untilAsserted(() -> assertThat(output).doesNotContain("Cannot link", "no Elixir node"));
-		startPhoenix().await("length(Shell.members())", "1");
+		this.cluster.startPhoenix().await("length(Shell.members())", "1");
 	}
 
 	@Test
@@ -174,13 +174,6 @@ class PhoenixProductionTests {
 			.putAll(Map.of("RELEASE_DISTRIBUTION", distribution, "RELEASE_NODE", name, "RELEASE_COOKIE", "shared",
 					"ERL_AFLAGS", "-start_epmd false -kernel inet_dist_use_interface {127,0,0,1}"));
 		return new ChildProcess(command);
-	}
-
-	private ElixirNode startPhoenix() throws InterruptedException {
-		ElixirNode elixir = this.cluster.startElixir(ElixirCluster.ELIXIR);
-		elixir.eval(
-				"PubSubs.start_scope(); PubSubs.start(MyApp.PubSub, 1); Phoenix.PubSub.subscribe(MyApp.PubSub, \"out\")");
-		return elixir;
 	}
 
 	record Row(String addressLine1, Instant insertedAt) {

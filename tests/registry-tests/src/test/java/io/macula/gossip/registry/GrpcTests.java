@@ -290,7 +290,7 @@ class GrpcTests {
 
 	static class EagerClient extends Client {
 
-		private final String first = call();
+		final String first = call();
 
 		EagerClient(GrpcChannelFactory channels) {
 			super(channels);
