@@ -53,6 +53,9 @@ final class MetadataExchange {
 
 	private final RetryingExecutor executor;
 
+	/** Guarded by {@link #pending}. */
+	private boolean preparing;
+
 	private volatile boolean closed;
 
 	private volatile @Nullable PublishedMetadata last;
@@ -78,14 +81,23 @@ final class MetadataExchange {
 	}
 
 	/**
-	 * Read the metadata in the background, ahead of the first link. Returns immediately.
+	 * Read the metadata in the background, ahead of the first link. Returns immediately,
+	 * and calls before that read begins share it.
 	 */
 	void prepare() {
 		synchronized (this.pending) {
-			if (!this.closed) {
-				this.executor.execute(this::readMetadata);
+			if (!this.closed && !this.preparing) {
+				this.preparing = true;
+				this.executor.execute(this::readAhead);
 			}
 		}
+	}
+
+	private void readAhead() {
+		synchronized (this.pending) {
+			this.preparing = false;
+		}
+		readMetadata();
 	}
 
 	/**

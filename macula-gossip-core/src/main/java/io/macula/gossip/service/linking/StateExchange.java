@@ -91,11 +91,18 @@ final class StateExchange {
 	}
 
 	void publishMetadata() {
-		this.metadataExchange.send(this.node.links()
+		List<NodeName> linked = this.node.links()
 			.stream()
 			.filter((link) -> link.belongsTo(this.environment))
 			.map(NodeLink::node)
-			.toList());
+			.toList();
+		if (linked.isEmpty()) {
+			// The next node would come up with the previous values, such as no port
+			this.metadataExchange.prepare();
+		}
+		else {
+			this.metadataExchange.send(linked);
+		}
 	}
 
 	void publishReadiness() {

@@ -8,6 +8,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
@@ -109,6 +111,15 @@ class FirstLinkContractTests {
 	}
 
 	@Test
+	void firstLinkShouldCarryTheMetadataThatTheRunningInstanceSetWhileAlone() throws IOException {
+		ApplicationContext running = startServer();
+		Awaitility.await().until(() -> !Cluster.service(running).isJoining());
+		Cluster.service(running).putMetadata("zone", "north");
+		Plain newcomer = startBeside(running, Timing.LATE, Plain.class).getBean(Plain.class);
+		assertThat(newcomer.firstUp.join().metadata()).containsEntry("zone", "north");
+	}
+
+	@Test
 	void nodeWhoseLinkClosesBeforeItIsListedShouldNotStayConnecting() throws IOException {
 		GossipClusterService other = Cluster.service(startServer());
 		try (FirstLink link = new FirstLink(Timing.LATE_ON_A_BUSY_LOOP, INTERVAL, () -> {
@@ -151,6 +162,13 @@ class FirstLinkContractTests {
 
 	@EnableAutoConfiguration
 	static class Plain {
+
+		final CompletableFuture<GossipNode> firstUp = new CompletableFuture<>();
+
+		@EventListener
+		void up(NodeUpEvent event) {
+			this.firstUp.complete(event.getNode());
+		}
 
 	}
 
