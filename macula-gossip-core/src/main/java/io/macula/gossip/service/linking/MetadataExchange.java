@@ -96,6 +96,10 @@ final class MetadataExchange {
 	private void readAhead() {
 		synchronized (this.pending) {
 			this.preparing = false;
+			// close() runs this on its own thread, and a pending node has a read queued
+			if (this.closed || !this.pending.isEmpty()) {
+				return;
+			}
 		}
 		readMetadata();
 	}

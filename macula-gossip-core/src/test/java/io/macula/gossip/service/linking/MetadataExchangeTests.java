@@ -3,6 +3,7 @@ package io.macula.gossip.service.linking;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 import io.macula.gossip.NodeName;
@@ -11,6 +12,8 @@ import io.macula.gossip.membership.PublishedMetadata;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -56,6 +59,23 @@ class MetadataExchangeTests {
 		assertThat(this.sent).endsWith("b orders {load=1}");
 		run();
 		assertThat(this.sent).containsExactly("a orders {load=1}", "b orders {load=1}", "b orders {load=2}");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "nothing, 1", "link, 1", "close, 0" })
+	void severalChangesWithoutALinkShouldCostAtMostOneRead(String next, int expected) {
+		AtomicInteger reads = new AtomicInteger();
+		this.metadata = () -> Map.of("reads", String.valueOf(reads.incrementAndGet()));
+		this.exchange.prepare();
+		this.exchange.prepare();
+		if (next.equals("link")) {
+			this.exchange.sendInitial(A);
+		}
+		else if (next.equals("close")) {
+			this.exchange.close();
+		}
+		run();
+		assertThat(reads).hasValue(expected);
 	}
 
 	@Test
