@@ -41,8 +41,10 @@ final class BroadcastSender {
 	/** The members that have been sent all that is held. */
 	private final Set<NodeName> served = new HashSet<>();
 
-	/** When each node was first found without a report, while messages are held. */
-	private final Map<NodeName, Long> awaitedSince = new HashMap<>();
+	/** The nodes that have linked while messages were held, until joining ended. */
+	private final Map<NodeName, Long> foundAt = new HashMap<>();
+
+	private boolean joined;
 
 	private boolean servedElixir;
 
@@ -109,25 +111,22 @@ final class BroadcastSender {
 
 	private boolean isFindingMembers() {
 		boolean starting = new JoinProgress(this.cluster).isStarting();
-		// Also while starting, so that the wait for a node that links at once ends first
-		return awaitsGroups() || starting;
+		if (isHolding() && !this.joined) {
+			long now = System.nanoTime();
+			this.scope.otherNodes().forEach((node) -> this.foundAt.putIfAbsent(node, now));
+			this.joined = !starting;
+		}
+		return starting || awaitsGroups();
 	}
 
 	/**
 	 * A late link ends joining one round trip before its node has reported its groups.
 	 */
 	private synchronized boolean awaitsGroups() {
-		if (!isHolding()) {
-			return false;
-		}
-		long now = System.nanoTime();
-		List<NodeName> silent = this.scope.otherNodes()
+		return this.foundAt.entrySet()
 			.stream()
-			.filter((node) -> !this.scope.hasReportedGroups(node))
-			.toList();
-		silent.forEach((node) -> this.awaitedSince.putIfAbsent(node, now));
-		return silent.stream()
-			.anyMatch((node) -> now - this.awaitedSince.getOrDefault(node, now) < GROUPS_TIMEOUT.toNanos());
+			.anyMatch((found) -> System.nanoTime() - found.getValue() < GROUPS_TIMEOUT.toNanos()
+					&& !this.scope.hasReportedGroups(found.getKey()));
 	}
 
 	private List<NodeName> catchUp() {
@@ -158,6 +157,7 @@ final class BroadcastSender {
 	 */
 	void flush() {
 		new JoinProgress(this.cluster).awaitBeforeLeaving(() -> !isHolding());
+		update();
 		JoinProgress.await(() -> !awaitsGroups());
 		update();
 		release();
@@ -173,7 +173,8 @@ final class BroadcastSender {
 		}
 		this.held.clear();
 		this.served.clear();
-		this.awaitedSince.clear();
+		this.foundAt.clear();
+		this.joined = false;
 		this.servedElixir = false;
 		this.heldBytes = 0;
 		this.notHeld = 0;

@@ -3,6 +3,7 @@ package io.macula.gossip.beam;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessenger;
@@ -60,8 +61,10 @@ class BroadcastSenderTests {
 	}
 
 	@Test
-	void whenANewNodeNeverReportsItsGroupsShouldGiveUpAndCountTheBroadcast() {
-		given(this.scope.otherNodes()).willReturn(List.of(NODE));
+	void whenNodesWithoutAScopeKeepLinkingShouldGiveUpAndCountTheBroadcast() {
+		AtomicInteger nodes = new AtomicInteger();
+		given(this.scope.otherNodes())
+			.will((call) -> List.of(NodeName.of("new%d@host".formatted(nodes.incrementAndGet()))));
 		given(this.cluster.isJoining()).willReturn(false);
 		Awaitility.await().untilAsserted(() -> {
 			this.sender.update();
