@@ -40,12 +40,12 @@ record ServiceClusterState(GossipClusterService service, Runnable requestStep) i
 
 	@Override
 	public boolean isConnecting() {
-		return this.service.isConnecting();
+		return this.service.isRunning() && this.service.isConnecting();
 	}
 
 	@Override
 	public boolean isJoining() {
-		return this.service.isJoining();
+		return this.service.isRunning() && this.service.isJoining();
 	}
 
 	@Override

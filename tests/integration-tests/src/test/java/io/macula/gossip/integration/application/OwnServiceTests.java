@@ -37,7 +37,10 @@ import org.springframework.context.event.EventListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.atLeast;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
 
 /**
  * Tests for caches, events and leadership when the application defines its own
@@ -93,6 +96,17 @@ class OwnServiceTests {
 		own.getBean(Leadership.class).yield();
 		Awaitility.await().until(other::isLeader);
 		HandoverLog.assertReleased(output);
+	}
+
+	@Test
+	void electionShouldNotAskAStoppedServiceAboutItsNodes() {
+		GossipClusterService service = this.cluster
+			.startUnconnected("orders", WithOneList.class, "macula.gossip.leader.enabled=true",
+					"macula.gossip.auto-startup=false")
+			.getBean(GossipClusterService.class);
+		Awaitility.await().untilAsserted(() -> then(service).should(atLeast(20)).isRunning());
+		then(service).should(never()).isConnecting();
+		then(service).should(never()).isJoining();
 	}
 
 	@ClusterEvent("started")
