@@ -24,7 +24,8 @@ import org.springframework.context.support.AbstractApplicationContext;
  * if it is a finished singleton.
  * <li>The mapper is created with the first bean that can use it, because another thread
  * that used it first would wait for Spring's singleton lock. Only a cycle is tolerated.
- * The node's start, a first use or the end of the singletons then resolves it.
+ * It suspends further attempts while its bean is in creation. The next of our beans, the
+ * node's start, a first use or the end of the singletons then resolves it.
  * <li>Another failure is tolerated, and logged once, if circular references are allowed
  * or the context lacks its {@code MessageSource} or {@code ServletContext}. With circular
  * references the order decides whether the application starts, so the registry is tried
@@ -83,7 +84,7 @@ public class LateBeans implements SmartInitializingSingleton {
 	 * Return what stands for the converter of the integrations, if there is a unique one.
 	 */
 	public GossipMessageConverter converter() {
-		if (mayCreateMapper() && !this.conversion.hasCycle()) {
+		if (mayCreateMapper() && !this.conversion.hasCycle(this.beans::isCurrentlyInCreation)) {
 			this.conversion.tryAll(toleratesFailures());
 		}
 		return this.converter;
@@ -100,7 +101,7 @@ public class LateBeans implements SmartInitializingSingleton {
 			this.beans.addSingletonCallback(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME,
 					(multicaster) -> this.conversion.tryAll(true));
 		}
-		else if (!this.conversion.hasCycle()) {
+		else if (!this.conversion.hasCycle(this.beans::isCurrentlyInCreation)) {
 			this.conversion.tryAll(toleratesFailures());
 		}
 		return this.messageConverter;
@@ -112,7 +113,7 @@ public class LateBeans implements SmartInitializingSingleton {
 	 */
 	public <T extends @Nullable Object> Supplier<T> mapper(Supplier<T> finder) {
 		LookUp<T> lookUp = this.conversion.add(finder);
-		if (mayCreateMapper() && !this.conversion.hasCycle()) {
+		if (mayCreateMapper() && !this.conversion.hasCycle(this.beans::isCurrentlyInCreation)) {
 			lookUp.tryToResolve(toleratesFailures());
 		}
 		return lookUp;

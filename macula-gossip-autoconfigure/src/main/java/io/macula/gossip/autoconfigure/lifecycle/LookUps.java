@@ -1,8 +1,10 @@
 package io.macula.gossip.autoconfigure.lifecycle;
 
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.macula.gossip.support.LogText;
@@ -39,10 +41,11 @@ final class LookUps {
 	}
 
 	/**
-	 * Return whether an open look-up has met a cycle.
+	 * Return whether an open look-up has met a cycle that has not ended yet.
+	 * @param inCreation tests whether the bean of a name is still in creation
 	 */
-	boolean hasCycle() {
-		return this.open.stream().anyMatch((lookUp) -> lookUp.cycle);
+	boolean hasCycle(Predicate<String> inCreation) {
+		return this.open.stream().map((lookUp) -> lookUp.cycle).filter(Objects::nonNull).anyMatch(inCreation);
 	}
 
 	/**
@@ -50,9 +53,9 @@ final class LookUps {
 	 * because the next would build the same beans again.
 	 */
 	void tryAll(boolean tolerant) {
-		this.open.forEach((lookUp) -> lookUp.cycle = false);
+		this.open.forEach((lookUp) -> lookUp.cycle = null);
 		LookUp<?> next = this.open.peek();
-		while (next != null && !next.cycle && next.tryToResolve(tolerant)) {
+		while (next != null && next.cycle == null && next.tryToResolve(tolerant)) {
 			next = this.open.peek();
 		}
 	}
@@ -77,7 +80,8 @@ final class LookUps {
 
 		private volatile boolean resolved;
 
-		private volatile boolean cycle;
+		/** The bean whose creation the last attempt has run into. */
+		private volatile @Nullable String cycle;
 
 		private LookUp(Supplier<T> finder) {
 			this.source = finder;
@@ -104,8 +108,8 @@ final class LookUps {
 			}
 			catch (BeansException ex) {
 				Throwable cause = ex.getMostSpecificCause();
-				if (cause instanceof BeanCurrentlyInCreationException) {
-					this.cycle = true;
+				if (cause instanceof BeanCurrentlyInCreationException inCreation) {
+					this.cycle = inCreation.getBeanName();
 					logger.debug("Deferred the look-up of " + LookUps.this.subject + " because of a cycle", ex);
 				}
 				else if (!tolerant) {

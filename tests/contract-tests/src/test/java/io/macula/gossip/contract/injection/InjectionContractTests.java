@@ -48,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -144,6 +145,24 @@ class InjectionContractTests {
 				return new Jackson2MessageConverter(null);
 			})));
 		assertThat(creators).containsExactly(Thread.currentThread());
+	}
+
+	/**
+	 * The first attempt meets the configuration class in creation. A filter is created
+	 * under the bean factory's lock, so another thread could not create the mapper at
+	 * all.
+	 */
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void afterACycleHasEndedTheMapperShouldBeCreatedOnTheStartUpThread(boolean filter) {
+		Consumer<ListableBeanFactory> code = (beans) -> {
+			beans.getBean(ServiceInAField.class);
+			publishOnAnotherThread(beans.getBean(ClusterEventPublisher.class));
+		};
+		ApplicationContext context = this.cluster.start(ServiceInAField.class,
+				filter ? Callers.inFilter(code) : Callers.inBean(code::accept),
+				"spring.main.web-application-type=" + (filter ? "servlet" : "none"));
+		assertThat(context.getBean(ServiceInAField.class).creators).containsExactly(Thread.currentThread());
 	}
 
 	/**
@@ -595,6 +614,30 @@ class InjectionContractTests {
 			return new ObjectMapper();
 		}
 
+		@Bean
+		GossipMessageConverter converter(ObjectMapper ownMapper) {
+			return new Jackson2MessageConverter(ownMapper);
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class ServiceInAField {
+
+		private final List<Thread> creators = new CopyOnWriteArrayList<>();
+
+		@Autowired
+		GossipClusterService service;
+
+		@Bean
+		ObjectMapper ownMapper() {
+			this.creators.add(Thread.currentThread());
+			return new ObjectMapper();
+		}
+
+		/**
+		 * Spring Boot 4 would use Jackson 3 instead.
+		 */
 		@Bean
 		GossipMessageConverter converter(ObjectMapper ownMapper) {
 			return new Jackson2MessageConverter(ownMapper);

@@ -172,6 +172,23 @@ class StubContractTests {
 		assertThat(Warnings.in(output)).isEmpty();
 	}
 
+	@Test
+	void serializerThatNeedsTwoOfOurBeansShouldBeBuiltOnceMoreForEach(CapturedOutput output) {
+		Consumer<GenericApplicationContext> application = Callers.inBean(StubContractTests::getServiceAndPublisher)
+			.andThen((beans) -> Modules.register(beans, () -> {
+				this.built.incrementAndGet();
+				getServiceAndPublisher(beans);
+			}));
+		assertThat(withStubs(application, (context) -> STARTED)).isEqualTo(new Outcome(STARTED, 1));
+		assertThat(withStarter(application, (context) -> STARTED)).isEqualTo(new Outcome(STARTED, 3));
+		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	private static void getServiceAndPublisher(BeanFactory beans) {
+		beans.getBean(GossipClusterService.class);
+		beans.getBean(ClusterEventPublisher.class);
+	}
+
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void serializerThatGetsOurBeanLazilyShouldBeBuiltOnce(boolean provider) {
