@@ -22,9 +22,12 @@ import org.jspecify.annotations.Nullable;
 final class PeerHost {
 
 	/**
-	 * How long a peer may take to resolve and respond before that is reported.
+	 * How long a peer may take to respond, once its name has resolved.
 	 */
 	private static final long GRACE_NANOS = Duration.ofSeconds(10).toNanos();
+
+	/** How long the JVM caches a failed look-up by default. */
+	private static final Duration CACHED_FAILURE = Duration.ofSeconds(10);
 
 	/** The cluster's DNS and the JVM each keep the address of a deleted pod for 30 s. */
 	private static final long POD_GRACE_NANOS = Duration.ofSeconds(75).toNanos();
@@ -51,6 +54,11 @@ final class PeerHost {
 	 * When it was first reviewed. Used by the reviewing thread.
 	 */
 	private @Nullable Long listedAt;
+
+	/**
+	 * When a review first found an address. Used by the reviewing thread.
+	 */
+	private @Nullable Long resolvedAt;
 
 	/**
 	 * Create a host that is not resolved yet.
@@ -110,15 +118,23 @@ final class PeerHost {
 	/**
 	 * Check whether this peer has been of use.
 	 * @param isSelf tests for this node's own addresses, which count as responding
+	 * @param interval the time between two look-ups
 	 * @return whether it has just become overdue
 	 */
-	boolean review(Predicate<InetSocketAddress> isSelf, boolean inPod, long now) {
+	boolean review(Predicate<InetSocketAddress> isSelf, boolean inPod, Duration interval, long now) {
 		if (this.responded || this.addresses.stream().anyMatch(isSelf)) {
 			this.responded = true;
 			return false;
 		}
 		this.listedAt = (this.listedAt != null) ? this.listedAt : now;
-		if (this.overdue || now - this.listedAt < (inPod ? POD_GRACE_NANOS : GRACE_NANOS)) {
+		if (this.resolvedAt == null && !this.addresses.isEmpty()) {
+			this.resolvedAt = now;
+		}
+		long grace = inPod ? POD_GRACE_NANOS : GRACE_NANOS;
+		// A look-up follows a cached failure within an interval; one more lets it finish
+		long dueAt = (this.resolvedAt != null) ? this.resolvedAt + grace
+				: this.listedAt + Math.max(grace, CACHED_FAILURE.plus(interval.multipliedBy(2)).toNanos());
+		if (this.overdue || now - dueAt < 0) {
 			return false;
 		}
 		this.overdue = true;

@@ -102,12 +102,13 @@ public final class Peers {
 	/**
 	 * Return the peers that have not resolved or responded in time, each only once.
 	 * Called by one thread at a time.
+	 * @param interval the time between two look-ups
 	 */
-	public List<GossipPeer> takeOverdue(long now) {
+	public List<GossipPeer> takeOverdue(Duration interval, long now) {
 		List<GossipPeer> overdue = new ArrayList<>();
 		for (SourcedPeers source : this.sources) {
 			for (PeerHost host : source.hosts()) {
-				if (host.review(this.isSelf, this.inPod, now)) {
+				if (host.review(this.isSelf, this.inPod, interval, now)) {
 					overdue.add(host.describe(this.failures, this.isSelf, this.inPod, this.linked.getAsBoolean()));
 				}
 			}

@@ -395,7 +395,7 @@ public final class RunningService {
 		if (notice != null) {
 			this.reporting.logger().info("Cluster '%s': %s.".formatted(this.settings.cluster(), notice));
 		}
-		this.peers.takeOverdue(now)
+		this.peers.takeOverdue(this.settings.interval(), now)
 			.stream()
 			.collect(Collectors.groupingBy((peer) -> String.valueOf(peer.lastError()),
 					Collectors.mapping(GossipPeer::name, Collectors.joining("', '"))))

@@ -1,5 +1,7 @@
 package io.macula.gossip.service.peers;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 import io.macula.gossip.GossipPeer;
@@ -13,6 +15,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for how {@link Peers} resolves the configured peers and reports their errors.
  */
 class PeersTests extends AbstractPeersTests {
+
+	private static final Duration INTERVAL = Duration.ofMillis(1500);
 
 	private final Peers peers = create(10, "gossip", "10.0.0.9:7");
 
@@ -56,13 +60,34 @@ class PeersTests extends AbstractPeersTests {
 	@Test
 	void peerThatDoesNotResolveOrDoesNotRespondShouldBeReportedOnlyOnce() {
 		this.peers.refresh();
-		assertThat(this.peers.takeOverdue(0)).isEmpty();
-		assertThat(this.peers.takeOverdue(10 * SECOND)).extracting(GossipPeer::lastError)
-			.satisfiesExactly((error) -> assertThat(error).contains("does not resolve", "hosts file"),
-					(error) -> assertThat(error).contains("has responded").doesNotContain("selector"));
-		assertThat(this.peers.takeOverdue(20 * SECOND)).isEmpty();
+		assertThat(this.peers.takeOverdue(INTERVAL, 0)).isEmpty();
+		assertThat(this.peers.takeOverdue(INTERVAL, 10 * SECOND)).extracting(GossipPeer::lastError)
+			.satisfiesExactly((error) -> assertThat(error).contains("has responded").doesNotContain("selector"));
+		assertThat(this.peers.takeOverdue(INTERVAL, 12 * SECOND)).as("after one cached failure and an interval")
+			.isEmpty();
+		assertThat(this.peers.takeOverdue(INTERVAL, 13 * SECOND)).extracting(GossipPeer::lastError)
+			.satisfiesExactly((error) -> assertThat(error).contains("does not resolve", "hosts file"));
+		assertThat(this.peers.takeOverdue(INTERVAL, 20 * SECOND)).isEmpty();
 		this.peers.heardFrom(at("10.0.0.9", 7).getAddress());
 		assertThat(this.peers.list().get(1).lastError()).isNull();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "11, has responded, 21", "14, does not resolve, 13" })
+	void peerWhoseNameResolvesLateShouldBeReportedOnce(int resolvesAt, String error, int reportedAt) {
+		Peers peers = create(10, "seed");
+		List<Integer> reports = new ArrayList<>();
+		for (int second = 0; second <= 60; second++) {
+			if (second == resolvesAt) {
+				this.names.put("seed", List.of("10.0.0.1"));
+			}
+			peers.refresh();
+			for (GossipPeer peer : peers.takeOverdue(INTERVAL, second * SECOND)) {
+				assertThat(peer.lastError()).contains(error);
+				reports.add(second);
+			}
+		}
+		assertThat(reports).containsExactly(reportedAt);
 	}
 
 	@Test
@@ -70,9 +95,9 @@ class PeersTests extends AbstractPeersTests {
 		this.peers.setLocalNode((peer) -> false, true, () -> false);
 		this.peers.refresh();
 		assertThat(this.peers.list().get(0).lastError()).contains("namespace", "selector").doesNotContain("hosts file");
-		assertThat(this.peers.takeOverdue(0)).isEmpty();
-		assertThat(this.peers.takeOverdue(60 * SECOND)).isEmpty();
-		assertThat(this.peers.takeOverdue(75 * SECOND)).hasSize(2)
+		assertThat(this.peers.takeOverdue(INTERVAL, 0)).isEmpty();
+		assertThat(this.peers.takeOverdue(INTERVAL, 60 * SECOND)).isEmpty();
+		assertThat(this.peers.takeOverdue(INTERVAL, 75 * SECOND)).hasSize(2)
 			.allSatisfy((peer) -> assertThat(peer.lastError()).contains("clusterIP: None", "namespace", "selector"));
 	}
 
@@ -126,8 +151,9 @@ class PeersTests extends AbstractPeersTests {
 		this.names.put("gossip", List.of("10.0.0.1", "fd00::1"));
 		this.peers.refresh();
 		failAndTolerate("fd00::1");
-		this.peers.takeOverdue(0);
-		assertThat(this.peers.takeOverdue(10 * SECOND).get(0).lastError()).contains("has responded", "firewall")
+		this.peers.takeOverdue(INTERVAL, 0);
+		assertThat(this.peers.takeOverdue(INTERVAL, 10 * SECOND).get(0).lastError())
+			.contains("has responded", "firewall")
 			.doesNotContain("harmless");
 	}
 

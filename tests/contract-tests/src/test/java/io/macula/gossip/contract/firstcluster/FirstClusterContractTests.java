@@ -187,6 +187,8 @@ class FirstClusterContractTests extends AbstractHostsContract {
 				row("a seed that is off",
 						(hosts) -> awaitLine(hosts.start(1, "peers=seed").first(), "WARN ",
 								"has responded: check that a node")),
+				row("a seed whose name never resolves", (hosts) -> awaitLine(hosts.start(1, "peers=box1,box2").first(),
+						"WARN ", "the name does not resolve")),
 				row("a firewall that drops outgoing UDP", (hosts) -> {
 					Host host = hosts.filter(1, "output", "meta l4proto udp drop").startBoth().first();
 					awaitLine(host, "WARN ", "firewall.*allow outgoing UDP to port 45892");
@@ -218,6 +220,8 @@ class FirstClusterContractTests extends AbstractHostsContract {
 				quiet("a rolling restart",
 						(hosts) -> hosts.startBoth().awaitLink().restartBoth().awaitLink().restartBoth().awaitLink()),
 				quiet("a slow start", FirstClusterContractTests::startSlowly),
+				quiet("a seed whose name appears while the JVM caches the failure",
+						(hosts) -> hosts.start(2).start(1, "peers=box1,box2").addName(1, 2).awaitLink()),
 				quiet("a key rotation",
 						(hosts) -> hosts.startBoth()
 							.restartBoth("accepted-secrets=next")

@@ -1,7 +1,9 @@
 package io.macula.gossip.contract.firstcluster;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,7 +140,7 @@ final class Hosts implements AutoCloseable {
 	}
 
 	Hosts start(int host, String... settings) throws Exception {
-		Path names = Files.writeString(this.directory.resolve("hosts" + host),
+		Path names = Files.writeString(names(host),
 				"127.0.0.1 localhost\n10.77.0.%1$s box%1$s\n10.77.0.2 seed\nfd00::2 seed\n".formatted(host)
 						+ "10.77.0.1 both\n10.77.0.2 both\nfd77::1 both\nfd77::2 both\n");
 		List<String> command = new ArrayList<>(this.lan.command(host));
@@ -161,6 +163,18 @@ final class Hosts implements AutoCloseable {
 			starts.release();
 		}
 		return this;
+	}
+
+	/**
+	 * Let a host's running application resolve the other host's name.
+	 */
+	Hosts addName(int host, int other) throws IOException {
+		Files.writeString(names(host), "10.77.0.%1$s box%1$s\n".formatted(other), StandardOpenOption.APPEND);
+		return this;
+	}
+
+	private Path names(int host) {
+		return this.directory.resolve("hosts" + host);
 	}
 
 	/**
