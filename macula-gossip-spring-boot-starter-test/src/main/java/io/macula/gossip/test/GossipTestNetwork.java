@@ -257,16 +257,18 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 
 	/**
 	 * Make all simulated nodes leave, and advance time until the services have removed
-	 * them from their node lists.
+	 * them from their node lists. Then forget the published events and broadcasts.
 	 */
 	public void clear() {
-		this.integrations.clear();
+		this.integrations.revokeLeadership();
 		this.table.nodes().forEach(GossipTestNode::leave);
 		Set<NodeName> gone = Set.copyOf(this.joined);
 		this.joined.removeAll(gone);
 		for (int minutes = 0; minutes < MAX_CLEAR_MINUTES && gone.stream().anyMatch(this::isRemembered); minutes++) {
 			advance(FORGET_AFTER);
 		}
+		// Last, because the application's listeners may have published meanwhile
+		this.integrations.clearRecordings();
 	}
 
 	/**

@@ -65,10 +65,9 @@ final class Integrations {
 		return List.copyOf(this.published);
 	}
 
-	void clear() {
+	void clearRecordings() {
 		this.published.clear();
 		this.phoenixBroadcasts.clear();
-		revokeLeadership();
 	}
 
 	List<PhoenixMessage<Object>> phoenixBroadcasts() {

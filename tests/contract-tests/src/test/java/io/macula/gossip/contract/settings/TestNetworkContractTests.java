@@ -1,25 +1,34 @@
 package io.macula.gossip.contract.settings;
 
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.beam.PhoenixPubSub;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.Warnings;
 import io.macula.gossip.contract.settings.TestContexts.InMemory;
 import io.macula.gossip.contract.settings.TestContexts.OnLoopback;
+import io.macula.gossip.event.ClusterEvent;
+import io.macula.gossip.event.ClusterEventPublisher;
+import io.macula.gossip.leader.LeadershipRevokedEvent;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
+import io.macula.gossip.test.GossipTestNetwork;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -67,6 +76,49 @@ class TestNetworkContractTests {
 		TestContexts.load(OnLoopback.class, settings.stream(), check);
 		assertThatException().isThrownBy(() -> TestContexts.load(WithAnEarlyCustomizer.class, settings.stream(), check))
 			.withStackTraceContaining("erlang-nodes: It needs links");
+	}
+
+	@Test
+	void nextTestShouldNotFindWhatListenersPublishWhileTheNetworkIsCleared() throws Exception {
+		TestContexts.load(WithPublishingListeners.class,
+				Stream.of("macula.gossip.leader.enabled=true", "macula.gossip.phoenix.pubsub=Shop.PubSub"),
+				(context) -> {
+					GossipTestNetwork network = context.getBean(GossipTestNetwork.class);
+					network.join("billing");
+					network.grantLeadership();
+					network.clear();
+					assertThat(context.getBean(PublishingListeners.class).calls).hasValue(2);
+					assertThat(network.publishedEvents()).isEmpty();
+					assertThat(network.phoenixBroadcasts()).isEmpty();
+				});
+	}
+
+	@ClusterEvent("changed")
+	record Changed(int number) {
+	}
+
+	static class PublishingListeners {
+
+		final AtomicInteger calls = new AtomicInteger();
+
+		@Autowired
+		ClusterEventPublisher events;
+
+		@Autowired
+		PhoenixPubSub pubSub;
+
+		@EventListener({ NodeDownEvent.class, LeadershipRevokedEvent.class })
+		void changed() {
+			this.events.publish(new Changed(1));
+			this.pubSub.broadcast("changes", 1);
+			this.calls.incrementAndGet();
+		}
+
+	}
+
+	@Import(PublishingListeners.class)
+	static class WithPublishingListeners extends InMemory {
+
 	}
 
 	static class EarlyCustomizer {
