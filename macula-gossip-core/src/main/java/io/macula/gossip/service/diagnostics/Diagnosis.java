@@ -111,7 +111,7 @@ public final class Diagnosis {
 		if (isSchedulerStopped()) {
 			return null;
 		}
-		return "Cluster '%s': the gossip loop has not run for %d ms, which makes health DOWN and pauses failure detection. Unless this process was paused, another task has blocked its TaskScheduler. Give the loop a scheduler of its own: do not name a shared bean gossipTaskScheduler."
+		return "Cluster '%s': the gossip loop has not run for %d ms, which makes health DOWN and pauses failure detection. Either this process was paused, or another task has blocked the loop's TaskScheduler. If other tasks use that scheduler, give the loop a scheduler of its own. In Spring Boot, the loop uses the bean named gossipTaskScheduler."
 			.formatted(this.settings.cluster(), Duration.ofNanos(now - this.lastTickAt).toMillis());
 	}
 

@@ -5,13 +5,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
+import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.Warnings;
+import io.macula.gossip.service.GossipClusterBuilder;
+import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import io.macula.gossip.test.GossipTestNetwork;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -19,6 +24,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.test.util.ReflectionTestUtils;
 
@@ -52,6 +58,30 @@ class OwnSchedulerContractTests {
 		this.released.complete(null);
 		awaitHealth(context, "UP");
 		assertThat(Warnings.in(output)).singleElement().asString().contains("scheduler of its own", NAME, "paused");
+	}
+
+	/**
+	 * A pause of the process looks like this blocked task, and also delays a scheduler
+	 * that nothing shares.
+	 */
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void warningShouldNotAssertThatTheSchedulerIsShared(boolean plainBuilder, CapturedOutput output) {
+		ApplicationContext context = start(scheduler(plainBuilder ? "own" : NAME).andThen((beans) -> {
+			if (plainBuilder) {
+				beans.registerBean(GossipClusterService.class, () -> {
+					GossipClusterBuilder builder = new GossipClusterBuilder(beans.getBean("own", TaskScheduler.class));
+					beans.getBean("network", GossipClusterBuilderCustomizer.class).customize(builder);
+					return builder.interval(Duration.ofMillis(500)).secret("hush").build();
+				});
+			}
+		}));
+		block(context.getBean(plainBuilder ? "own" : NAME, Executor.class));
+		Awaitility.await()
+			.untilAsserted(() -> assertThat(Warnings.in(output)).singleElement()
+				.asString()
+				.contains("Either this process was paused", "If other tasks use that scheduler")
+				.doesNotContain("do not name"));
 	}
 
 	@Test
