@@ -111,6 +111,14 @@
 				</exclusion>
 			</exclusions>
 		</dependency>
+		<!-- Only to be built first: its test classes have the sample values -->
+		<dependency>
+			<groupId>io.macula</groupId>
+			<artifactId>contract-tests</artifactId>
+			<version>${project.version}</version>
+			<type>pom</type>
+			<scope>test</scope>
+		</dependency>
 		<!-- Lets SpringBoot3Tests check the calls to Spring Data too -->
 		<dependency>
 			<groupId>org.springframework.data</groupId>

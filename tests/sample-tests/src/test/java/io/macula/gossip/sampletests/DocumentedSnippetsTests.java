@@ -33,13 +33,14 @@ class DocumentedSnippetsTests {
 
 	private static final Pattern SNIPPET = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
 
-	private static final Pattern TYPE = Pattern.compile("(?m)^(?:@\\w+.*\\n)*(?:class|interface|record) ");
+	private static final Pattern TYPE = Pattern.compile("(?m)^(?:@\\w+.*\\n)*(?:class|enum|interface|record) ");
 
 	private static final Pattern METHOD = Pattern.compile("(?m)^@\\w+.*\\n(?!class|interface|record)");
 
 	private static final String IMPORTS = """
 			import io.macula.gossip.*;
 			import io.macula.gossip.beam.*;
+			import com.fasterxml.jackson.annotation.JsonProperty;
 			import com.github.benmanes.caffeine.cache.*;
 			import io.macula.gossip.cache.ClusterCaches;
 			import org.springframework.cache.caffeine.CaffeineCache;

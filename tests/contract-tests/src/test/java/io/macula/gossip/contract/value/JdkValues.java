@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.time.Month;
 import java.time.MonthDay;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
@@ -52,7 +51,7 @@ public final class JdkValues {
 				new ZonedRegion(ZonedDateTime.parse("2026-03-01T00:30+02:00")),
 				"It keeps its offset and loses its region"));
 		samples.add(Sample.of(new Amounts(Duration.ofNanos(1_000_000_001), Period.of(1, 2, 3))));
-		samples.add(Sample.of(new PartialDates(Year.of(2026), YearMonth.of(2026, 3), MonthDay.of(3, 1), Month.MARCH)));
+		samples.add(Sample.of(new PartialDates(Year.of(2026), YearMonth.of(2026, 3), MonthDay.of(3, 1))));
 		samples.add(Sample.of(new Zone(ZoneId.of("Europe/Athens"))));
 		samples.add(Sample.of(new LegacyDate(new Date(1_700_000_000_123L))));
 		samples.add(new Sample(new SqlTimestamp(Timestamp.valueOf("2026-03-01 00:30:00.123456789")),
@@ -108,7 +107,7 @@ public final class JdkValues {
 	}
 
 	@ClusterEvent("PartialDates")
-	public record PartialDates(Year year, YearMonth month, MonthDay day, Month named) {
+	public record PartialDates(Year year, YearMonth month, MonthDay day) {
 	}
 
 	@ClusterEvent("Zone")

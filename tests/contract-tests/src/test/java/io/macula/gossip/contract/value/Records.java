@@ -1,6 +1,7 @@
 package io.macula.gossip.contract.value;
 
 import java.math.BigDecimal;
+import java.net.URI;
 import java.time.DayOfWeek;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
@@ -58,6 +59,8 @@ public final class Records {
 		samples.add(new Sample(new UntypedRecord(new Text("a")), new UntypedRecord(Map.of("text", "a")),
 				"It loses its Java type"));
 		samples.add(Sample.of(new Problem(ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, "a"))));
+		samples.add(Sample.of(new TypedProblem(ProblemDetail.forStatus(HttpStatus.CONFLICT)),
+				(value) -> value.detail().setType(URI.create("urn:sold-out"))));
 		samples.add(Sample.of(new NullHeaders("/", null)));
 	}
 
@@ -168,6 +171,10 @@ public final class Records {
 
 	@ClusterEvent("UntypedRecord")
 	public record UntypedRecord(Object value) {
+	}
+
+	@ClusterEvent("TypedProblem")
+	public record TypedProblem(ProblemDetail detail) {
 	}
 
 	@ClusterEvent("Problem")

@@ -19,6 +19,7 @@ record Sample(Object value, Object changed, String manual) {
 		List<Sample> samples = new ArrayList<>();
 		Records.addTo(samples);
 		JdkValues.addTo(samples);
+		EnumValues.addTo(samples);
 		Beans.addTo(samples);
 		FinalFields.addTo(samples);
 		Polymorphic.addTo(samples);
