@@ -260,15 +260,23 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	 * them from their node lists. Then forget the published events and broadcasts.
 	 */
 	public void clear() {
-		this.integrations.revokeLeadership();
+		try {
+			this.integrations.revokeLeadership();
+			removeNodes();
+		}
+		finally {
+			// Last, because the application's listeners may have published meanwhile
+			this.integrations.clearRecordings();
+		}
+	}
+
+	private void removeNodes() {
 		this.table.nodes().forEach(GossipTestNode::leave);
 		Set<NodeName> gone = Set.copyOf(this.joined);
 		this.joined.removeAll(gone);
 		for (int minutes = 0; minutes < MAX_CLEAR_MINUTES && gone.stream().anyMatch(this::isRemembered); minutes++) {
 			advance(FORGET_AFTER);
 		}
-		// Last, because the application's listeners may have published meanwhile
-		this.integrations.clearRecordings();
 	}
 
 	/**

@@ -93,6 +93,31 @@ class TestNetworkContractTests {
 				});
 	}
 
+	@Test
+	void whenAListenerFailsWhileTheNetworkIsClearedTheNextTestShouldFindNoEvent() throws Exception {
+		TestContexts.load(WithFailingListener.class, Stream.of("macula.gossip.leader.enabled=true"), (context) -> {
+			GossipTestNetwork network = context.getBean(GossipTestNetwork.class);
+			network.grantLeadership();
+			context.getBean(ClusterEventPublisher.class).publish(new Changed(1));
+			assertThatException().isThrownBy(network::clear).withStackTraceContaining("on purpose");
+			assertThat(network.publishedEvents()).isEmpty();
+		});
+	}
+
+	static class FailingListener {
+
+		@EventListener(LeadershipRevokedEvent.class)
+		void revoked() {
+			throw new IllegalStateException("on purpose");
+		}
+
+	}
+
+	@Import(FailingListener.class)
+	static class WithFailingListener extends InMemory {
+
+	}
+
 	@ClusterEvent("changed")
 	record Changed(int number) {
 	}
