@@ -116,14 +116,14 @@ final class BroadcastSender {
 			this.scope.otherNodes().forEach((node) -> this.foundAt.putIfAbsent(node, now));
 			this.joined = !starting;
 		}
-		return starting || awaitsGroups();
+		return starting || (isHolding() && awaitsGroups());
 	}
 
 	/**
 	 * A late link ends joining one round trip before its node has reported its groups.
 	 */
 	private synchronized boolean awaitsGroups() {
-		return this.foundAt.entrySet()
+		return this.cluster.isRunning() && this.foundAt.entrySet()
 			.stream()
 			.anyMatch((found) -> System.nanoTime() - found.getValue() < GROUPS_TIMEOUT.toNanos()
 					&& !this.scope.hasReportedGroups(found.getKey()));

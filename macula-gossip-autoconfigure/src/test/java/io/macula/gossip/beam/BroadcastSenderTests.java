@@ -43,6 +43,7 @@ class BroadcastSenderTests {
 	@BeforeEach
 	void hold() {
 		given(this.cluster.getMessenger()).willReturn(this.messenger);
+		given(this.cluster.isRunning()).willReturn(true);
 		given(this.cluster.isJoining()).willReturn(true);
 		this.sender.send(HELD);
 	}
@@ -58,6 +59,16 @@ class BroadcastSenderTests {
 		});
 		this.sender.update();
 		then(this.messenger).should().send(NODE, GROUP, HELD);
+	}
+
+	@Test
+	void whenTheNodeStopsWhileItAwaitsAReportShouldHoldNothing() {
+		given(this.scope.otherNodes()).willReturn(List.of(NODE));
+		given(this.cluster.isJoining()).willReturn(false);
+		this.sender.update();
+		given(this.cluster.isRunning()).willReturn(false);
+		this.sender.update();
+		assertThat(this.statistics.get(Statistics.Result.UNREACHABLE)).isEqualTo(1);
 	}
 
 	@Test
