@@ -250,27 +250,35 @@ public final class Calls {
 	private CompletableFuture<Term> open(Call call, ReferenceTerm reference, Duration timeout, BooleanSupplier send) {
 		long nanos = nanos(timeout);
 		this.open.put(reference, call);
-		boolean sent = false;
+		boolean begun = false;
 		try {
-			Future<?> expiry = this.timer.schedule(
-					() -> end(reference, Reason.TIMED_OUT,
-							"no response within %d ms".formatted(TimeUnit.NANOSECONDS.toMillis(nanos))),
-					nanos, TimeUnit.NANOSECONDS);
-			call.reply().whenComplete((reply, failure) -> {
-				expiry.cancel(false);
-				abandon(reference);
-			});
-			sent = send.getAsBoolean();
+			// Send first. An expiry's demonitor that preceded the monitor would leave
+			// it on the other node.
+			if (send.getAsBoolean()) {
+				startTimer(call, reference, nanos);
+				begun = true;
+			}
 		}
 		catch (RejectedExecutionException ex) {
 			end(reference, Reason.NODE_DOWN, "this node is stopping");
 		}
 		finally {
-			if (!sent) {
+			if (!begun) {
 				failUnsent(call.link(), reference);
 			}
 		}
 		return call.reply();
+	}
+
+	private void startTimer(Call call, ReferenceTerm reference, long nanos) {
+		Future<?> expiry = this.timer.schedule(
+				() -> end(reference, Reason.TIMED_OUT,
+						"no response within %d ms".formatted(TimeUnit.NANOSECONDS.toMillis(nanos))),
+				nanos, TimeUnit.NANOSECONDS);
+		call.reply().whenComplete((reply, failure) -> {
+			expiry.cancel(false);
+			abandon(reference);
+		});
 	}
 
 	/**
