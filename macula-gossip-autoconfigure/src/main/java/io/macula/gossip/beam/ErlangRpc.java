@@ -11,7 +11,9 @@ import org.springframework.core.ParameterizedTypeReference;
 
 /**
  * Calls functions on Erlang and Elixir nodes. Module and function names become atoms on
- * the other node, so do not take them from a user's input. Thread-safe.
+ * the other node, so do not take them from a user's input. Cancelling or completing a
+ * returned future ends its call, but a function that has been sent keeps running.
+ * Thread-safe.
  */
 public interface ErlangRpc {
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.macula.gossip.CallException;
@@ -79,19 +80,35 @@ public final class GossipErlangRpc implements ErlangRpc {
 	@Override
 	public <T> CompletableFuture<@Nullable T> call(NodeName node, String module, String function, List<?> arguments,
 			ParameterizedTypeReference<T> type, Duration timeout) {
-		Call call = call(node, module, function, arguments);
-		return sendOnceLinked(call, timeout).<@Nullable T>thenApply((result) -> read(call, result, type.getType()));
+		CompletableFuture<@Nullable T> outcome = new CompletableFuture<>();
+		Call call = call(node, module, function, arguments, outcome);
+		return complete(outcome,
+				sendOnceLinked(call, timeout).<@Nullable T>thenApply((result) -> read(call, result, type.getType())));
 	}
 
 	@Override
 	public <T> CompletableFuture<@Nullable T> callOk(NodeName node, String module, String function, List<?> arguments,
 			ParameterizedTypeReference<T> type, Duration timeout) {
-		Call call = call(node, module, function, arguments);
-		return sendOnceLinked(call, timeout).<@Nullable T>thenApply(
-				(result) -> result.equals(OK) ? null : read(call, unwrap(call, result), type.getType()));
+		CompletableFuture<@Nullable T> outcome = new CompletableFuture<>();
+		Call call = call(node, module, function, arguments, outcome);
+		return complete(outcome, sendOnceLinked(call, timeout).<@Nullable T>thenApply(
+				(result) -> result.equals(OK) ? null : read(call, unwrap(call, result), type.getType())));
 	}
 
-	private Call call(NodeName node, String module, String function, List<?> arguments) {
+	private static <T extends @Nullable Object> CompletableFuture<T> complete(CompletableFuture<T> outcome,
+			CompletableFuture<T> lastStage) {
+		lastStage.whenComplete((value, failure) -> {
+			if (failure != null) {
+				outcome.completeExceptionally(failure);
+			}
+			else {
+				outcome.complete(value);
+			}
+		});
+		return outcome;
+	}
+
+	private Call call(NodeName node, String module, String function, List<?> arguments, CompletableFuture<?> outcome) {
 		AtomTerm name = moduleName(module);
 		Use use = Character.isUpperCase(module.charAt(0)) ? Use.ELIXIR_CALL : Use.ERLANG_CALL;
 		List<Term> terms = new ArrayList<>();
@@ -105,7 +122,7 @@ public final class GossipErlangRpc implements ErlangRpc {
 				terms.add(this.writer.write(argument, use));
 			}
 		}
-		return new Call(node, name, AtomTerm.of(function), ListTerm.of(terms), structs);
+		return new Call(node, name, AtomTerm.of(function), ListTerm.of(terms), structs, outcome);
 	}
 
 	/**
@@ -119,10 +136,9 @@ public final class GossipErlangRpc implements ErlangRpc {
 		}
 		long since = System.nanoTime();
 		Supplier<Duration> left = () -> timeout.minusNanos(System.nanoTime() - since);
-		return JoinProgress
-			.when(() -> isTrusted(call.node()) || left.get().isNegative()
-					|| !(progress.isStarting() || (this.nodesListed && this.cluster.isRunning())),
-					GossipErlangRpc::schedule)
+		BooleanSupplier waited = () -> isTrusted(call.node()) || left.get().isNegative()
+				|| !(progress.isStarting() || (this.nodesListed && this.cluster.isRunning()));
+		return call.step(() -> JoinProgress.when(waited, GossipErlangRpc::schedule))
 			.thenComposeAsync((linked) -> sendUnlessLate(call, left.get()), (task) -> {
 				this.delayedCalls.execute(task);
 				retryKeptCalls();
@@ -188,16 +204,17 @@ public final class GossipErlangRpc implements ErlangRpc {
 		List<CompletableFuture<Term>> arguments = new ArrayList<>();
 		for (Term argument : call.arguments().elements()) {
 			AtomTerm module = call.structs().get(arguments.size());
-			arguments.add((module != null)
-					? send(new Call(call.node(), AtomTerm.of("Elixir.Kernel"), AtomTerm.of("struct!"),
-							ListTerm.of(module, argument), Map.of()), timeout)
-					: CompletableFuture.completedFuture(argument));
+			arguments.add(
+					(module != null)
+							? send(call.part(AtomTerm.of("Elixir.Kernel"), AtomTerm.of("struct!"),
+									ListTerm.of(module, argument)), timeout)
+							: CompletableFuture.completedFuture(argument));
 		}
 		return CompletableFuture.allOf(arguments.toArray(CompletableFuture<?>[]::new)).thenCompose((built) -> {
 			Duration left = timeout.minusNanos(System.nanoTime() - begin);
 			return send(
-					new Call(call.node(), call.module(), call.function(),
-							ListTerm.of(arguments.stream().map(CompletableFuture::join).toList()), Map.of()),
+					call.part(call.module(), call.function(),
+							ListTerm.of(arguments.stream().map(CompletableFuture::join).toList())),
 					(left.toMillis() > 0) ? left : Duration.ofMillis(1));
 		});
 	}
@@ -210,8 +227,7 @@ public final class GossipErlangRpc implements ErlangRpc {
 		Term request = TupleTerm.of(AtomTerm.of("call"), AtomTerm.of("erpc"), AtomTerm.of("multicall"), ListTerm
 			.of(ListTerm.of(AtomTerm.of(call.node().value())), call.module(), call.function(), call.arguments()),
 				AtomTerm.of("user"));
-		return this.cluster.getMessenger()
-			.call(call.node(), "rex", request, Term.class, timeout)
+		return call.step(() -> this.cluster.getMessenger().call(call.node(), "rex", request, Term.class, timeout))
 			.handle((response, failure) -> {
 				if (failure != null) {
 					throw call.failure(reasonOf(failure), LogText.messageOf(failure), null, failure);
@@ -281,9 +297,26 @@ public final class GossipErlangRpc implements ErlangRpc {
 	 * @param arguments its arguments
 	 * @param structs the modules of the arguments that are still only a struct's fields,
 	 * by position
+	 * @param outcome the caller's future, whose completion ends the call
 	 */
 	private record Call(NodeName node, AtomTerm module, AtomTerm function, ListTerm arguments,
-			Map<Integer, AtomTerm> structs) {
+			Map<Integer, AtomTerm> structs, CompletableFuture<?> outcome) {
+
+		/**
+		 * Return a call without structs that is made for this one, and ends with it.
+		 */
+		Call part(AtomTerm module, AtomTerm function, ListTerm arguments) {
+			return new Call(this.node, module, function, arguments, Map.of(), this.outcome);
+		}
+
+		/**
+		 * Begin a step that is cancelled when the call ends.
+		 */
+		<T extends @Nullable Object> CompletableFuture<T> step(Supplier<CompletableFuture<T>> begin) {
+			CompletableFuture<T> step = this.outcome.isDone() ? new CompletableFuture<>() : begin.get();
+			this.outcome.whenComplete((value, failure) -> step.cancel(false));
+			return step;
+		}
 
 		/**
 		 * Otherwise the function exists, and called one that does not.
