@@ -118,11 +118,13 @@ final class LoadingKeys {
 	<T> CompletableFuture<T> retrieve(Cache cache, Object key, Supplier<CompletableFuture<T>> loader) {
 		Load load = new Load(cache, key);
 		try {
-			return cache.retrieve(key, () -> {
+			CompletableFuture<T> ended = cache.retrieve(key, () -> {
 				load.lockFree = CacheStore.isCaffeine(cache.getNativeCache());
 				begin(load);
 				return loader.get();
 			}).whenComplete((value, failure) -> end(load));
+			// The caller may cancel its stage, which would skip the action
+			return ended.copy();
 		}
 		catch (RuntimeException | Error ex) {
 			end(load);

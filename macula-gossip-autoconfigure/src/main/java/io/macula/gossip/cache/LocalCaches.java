@@ -204,13 +204,23 @@ public final class LocalCaches {
 		// Without a stable native cache, it would be kept once for each call
 		if (key.equals(new StoreKey(cache))) {
 			if (found.manager() != null || this.managed.hasRenamed(cache.getName())) {
-				this.used.addManaged(key, cache, use, found.manager() != null && found.cache() == cache);
+				addManaged(key, cache, use, found);
 			}
 			else {
 				this.used.addUnmanaged(key, cache, use);
 			}
 		}
 		return use;
+	}
+
+	/**
+	 * A manager that returns the same object twice holds it. Spring's transaction-aware
+	 * decorator can be new for each call, although the cache inside is held.
+	 */
+	private void addManaged(StoreKey key, Cache cache, UsedCaches.Use use, Found listed) {
+		Cache inner = CacheWrappers.withoutTransactions(cache);
+		boolean held = listed.manager() != null && CacheWrappers.withoutTransactions(listed.cache()) == inner;
+		this.used.addManaged(key, (held && listed.cache() != cache) ? inner : cache, use, held);
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.macula.gossip.cache;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -30,7 +31,8 @@ final class OperationCaches {
 
 	private volatile @Nullable Bypass bypass;
 
-	private volatile @Nullable Resolution last;
+	/** Weak, because a manager may drop the caches. */
+	private volatile WeakReference<@Nullable Resolution> last = new WeakReference<>(null);
 
 	OperationCaches(CacheOperation operation, BroadcastCaches caches) {
 		this.caches = caches;
@@ -56,7 +58,7 @@ final class OperationCaches {
 	}
 
 	List<Cache> viewsOf(Collection<? extends Cache> resolved, @Nullable ReactiveEvictions reactive) {
-		Resolution last = this.last;
+		Resolution last = this.last.get();
 		if (reactive == null && last != null && last.isOf(resolved)) {
 			return last.views();
 		}
@@ -65,7 +67,7 @@ final class OperationCaches {
 		this.caches.checkNames(this.declared, views);
 		views.replaceAll((cache) -> this.caches.resolve(cache, this.observed, reactive));
 		if (reactive == null) {
-			this.last = new Resolution(resolved.toArray(), views);
+			this.last = new WeakReference<>(new Resolution(resolved.toArray(), views));
 		}
 		return views;
 	}
