@@ -22,6 +22,7 @@ import io.macula.gossip.service.dispatch.EventDispatchers;
 import io.macula.gossip.service.dispatch.OpenHandlers;
 import io.macula.gossip.service.runtime.GossipSession;
 import io.macula.gossip.service.runtime.SessionQueries;
+import io.macula.gossip.support.ContextDestruction;
 import io.macula.gossip.support.ListenerWatch;
 import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.transport.Transport;
@@ -64,7 +65,7 @@ final class MulticastServiceInternals implements ServiceInternals {
 	 */
 	@Override
 	public void observe(ApplicationContext context, Consumer<ApplicationEvent> feature) {
-		this.dispatchers.addFeature(feature);
+		ContextDestruction.register(context, this.dispatchers.addFeature(feature));
 	}
 
 	@Override

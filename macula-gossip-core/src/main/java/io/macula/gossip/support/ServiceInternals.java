@@ -20,7 +20,8 @@ public interface ServiceInternals {
 
 	/**
 	 * Pass the cluster's up, down, metadata and readiness events to a feature, in order.
-	 * @param context where a service that no builder has built publishes its events
+	 * @param context the feature's context, whose destruction ends the calls. A service
+	 * that no builder has built publishes its events there.
 	 */
 	void observe(ApplicationContext context, Consumer<ApplicationEvent> feature);
 
@@ -32,7 +33,8 @@ public interface ServiceInternals {
 	Runnable watchTrustedNodes(Runnable task, ScheduledExecutorService executor);
 
 	/**
-	 * Return a watch for a thread that calls the application's listeners.
+	 * Return a watch for a thread that calls the application's listeners. It is checked
+	 * for as long as the caller refers to it.
 	 * @param events what the listeners receive, such as "cluster events"
 	 */
 	default ListenerWatch watchListeners(String events) {

@@ -1,6 +1,7 @@
 package io.macula.gossip.test;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,6 +20,7 @@ import io.macula.gossip.etf.Term;
 import io.macula.gossip.event.BroadcastEventPublisher;
 import io.macula.gossip.event.EventTypes;
 import io.macula.gossip.leader.election.GossipLeadership;
+import io.macula.gossip.support.ContextDestruction;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationContext;
@@ -59,6 +61,14 @@ final class Integrations {
 		this.pubSubs.addAll(context.getBeansOfType(GossipPhoenixPubSub.class).values());
 		this.pubSubs.forEach((pubSub) -> pubSub.recordWith(this.phoenixBroadcasts::add));
 		context.getBeanProvider(GossipMessageConverter.class).ifUnique((converter) -> this.converter = converter);
+		detachOnDestruction(context, GossipLeadership.class, this.leaderships);
+		detachOnDestruction(context, Broadcast.class, this.broadcasts);
+		detachOnDestruction(context, GossipPhoenixPubSub.class, this.pubSubs);
+	}
+
+	private static <T> void detachOnDestruction(ApplicationContext context, Class<T> type, Set<T> attached) {
+		Collection<T> beans = context.getBeansOfType(type).values();
+		ContextDestruction.register(context, () -> attached.removeAll(beans));
 	}
 
 	List<Object> published() {

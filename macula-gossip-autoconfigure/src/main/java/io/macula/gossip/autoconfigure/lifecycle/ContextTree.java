@@ -11,6 +11,7 @@ import java.util.function.BiConsumer;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.Internal;
 import io.macula.gossip.event.ClusterEventEnvelope;
+import io.macula.gossip.support.ContextDestruction;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +82,7 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 		ApplicationContext source = event.getApplicationContext();
 		if (event instanceof ContextRefreshedEvent && isDescendant(source) && !this.descendants.contains(source)) {
 			this.descendants.add(source);
+			ContextDestruction.register(source, () -> this.descendants.remove(source));
 		}
 		else if (event instanceof ContextClosedEvent) {
 			this.descendants.remove(source);

@@ -1,7 +1,10 @@
 package io.macula.gossip.service.dispatch;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -40,7 +43,9 @@ public final class EventDispatchers {
 
 	private final List<EventDispatcher> features = new CopyOnWriteArrayList<>();
 
-	private final List<ListenerWatch> watches = new CopyOnWriteArrayList<>();
+	/** Weak, because the features of a child context end before the service does. */
+	private final Set<ListenerWatch> watches = Collections
+		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
 	public EventDispatchers(GossipSettings settings, Log logger, RateLimitedLog warnings) {
 		this.logger = logger;
@@ -55,13 +60,18 @@ public final class EventDispatchers {
 		this.watches.add(this.application.watch());
 	}
 
-	public void addFeature(Consumer<ApplicationEvent> feature) {
+	/**
+	 * Deliver the events to a feature.
+	 * @return removes the feature
+	 */
+	public Runnable addFeature(Consumer<ApplicationEvent> feature) {
 		EventDispatcher dispatcher = new EventDispatcher(this.featureExecutor, 0,
 				List.of(() -> List.of(feature::accept)), List.of(() -> List.of(feature::accept)), this.logger,
 				this.warnings, () -> {
 				});
 		this.watches.add(dispatcher.watch());
 		this.features.add(dispatcher);
+		return () -> this.features.remove(dispatcher);
 	}
 
 	public ListenerWatch addWatch(String events) {
@@ -88,7 +98,9 @@ public final class EventDispatchers {
 		this.features.forEach(EventDispatcher::resume);
 		this.application.resume();
 		RetryingExecutor.retryAll();
-		this.watches.forEach((watch) -> watch.check(System.nanoTime()));
+		for (ListenerWatch watch : this.watches.toArray(ListenerWatch[]::new)) {
+			watch.check(System.nanoTime());
+		}
 	}
 
 	public EventStatistics statistics() {
