@@ -243,6 +243,7 @@ public final class GossipTestNode implements Endpoint {
 			.orTimeout(CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
 		this.network.settle();
 		CompletableFuture<@Nullable T> result = new CompletableFuture<>();
+		result.whenComplete((value, failure) -> response.cancel(false));
 		response.whenComplete((term, failure) -> {
 			if (failure != null) {
 				result.completeExceptionally((failure instanceof TimeoutException) ? new CallException(

@@ -153,14 +153,13 @@ final class MemoryLinks implements LinkLayer, Endpoint {
 			endCalls(node, "the link to the node closed");
 		}
 		Duration limit = (timeout.compareTo(LONGEST_TIMEOUT) < 0) ? timeout : LONGEST_TIMEOUT;
-		Executor unlessAnswered = (task) -> {
-			if (!response.isDone()) {
-				this.timeouts.execute(task);
-			}
-		};
-		CompletableFuture.delayedExecutor(limit.toNanos(), TimeUnit.NANOSECONDS, unlessAnswered)
-			.execute(() -> response.completeExceptionally(new CallException(CallException.Reason.TIMED_OUT,
-					"Call to '%s' on '%s' failed: no response within %s".formatted(name, node, timeout))));
+		CompletableFuture<Boolean> expiry = new CompletableFuture<>();
+		expiry.thenRunAsync(
+				() -> response.completeExceptionally(new CallException(CallException.Reason.TIMED_OUT,
+						"Call to '%s' on '%s' failed: no response within %s".formatted(name, node, timeout))),
+				this.timeouts);
+		expiry.completeOnTimeout(true, limit.toNanos(), TimeUnit.NANOSECONDS);
+		response.whenComplete((value, failure) -> expiry.cancel(false));
 		CompletableFuture<T> result = new CompletableFuture<>();
 		result.whenComplete((value, failure) -> response.cancel(false));
 		response.whenComplete((term, failure) -> reader.complete(result, term, failure));
