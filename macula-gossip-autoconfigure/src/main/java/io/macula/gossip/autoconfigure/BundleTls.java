@@ -87,7 +87,7 @@ final class BundleTls implements Supplier<LinkTls> {
 						.formatted(this.name));
 		}
 		SslOptions options = bundle.getOptions();
-		return new LinkTls(bundle.createSslContext(), true, list(options.getEnabledProtocols()),
+		return new LinkTls(NamedKeyManager.contextOf(bundle), true, list(options.getEnabledProtocols()),
 				list(options.getCiphers()), this.verifyHost);
 	}
 

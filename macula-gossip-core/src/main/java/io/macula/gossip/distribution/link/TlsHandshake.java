@@ -2,6 +2,7 @@ package io.macula.gossip.distribution.link;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.util.List;
 
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -29,7 +30,14 @@ final class TlsHandshake {
 		SSLSocket socket = (SSLSocket) tls.context()
 			.getSocketFactory()
 			.createSocket(tcpSocket, host, tcpSocket.getPort(), true);
+		String[] clientCiphers = socket.getEnabledCipherSuites();
+		// The default protocols and cipher suites depend on the mode
+		socket.setUseClientMode(client);
 		SSLParameters parameters = socket.getSSLParameters();
+		if (!List.of(parameters.getProtocols()).containsAll(tls.protocols())) {
+			// A server's default cipher suites are only those of its default protocols
+			parameters.setCipherSuites(clientCiphers);
+		}
 		if (!tls.protocols().isEmpty()) {
 			parameters.setProtocols(tls.protocols().toArray(String[]::new));
 		}
@@ -41,7 +49,6 @@ final class TlsHandshake {
 			parameters.setEndpointIdentificationAlgorithm("HTTPS");
 		}
 		socket.setSSLParameters(parameters);
-		socket.setUseClientMode(client);
 		socket.startHandshake();
 		return socket;
 	}
