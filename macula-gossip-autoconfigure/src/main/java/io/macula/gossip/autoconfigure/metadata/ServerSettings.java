@@ -6,9 +6,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import io.macula.gossip.net.IpLiteral;
+import io.macula.gossip.support.OptionalClass;
 
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.handler.IgnoreErrorsBindHandler;
 import org.springframework.context.ApplicationContext;
 
 /**
@@ -49,16 +51,26 @@ final class ServerSettings {
 	}
 
 	/**
-	 * As in Spring Boot, any SSL property turns SSL on unless {@code enabled} is false.
+	 * As in Spring Boot, any SSL property that it binds turns SSL on unless
+	 * {@code enabled} is false.
 	 */
 	String scheme(String sslPrefix, String defaultScheme) {
 		return read(sslPrefix, () -> {
 			Binder binder = Binder.get(this.context.getEnvironment());
-			if (!binder.bind(sslPrefix, Bindable.mapOf(String.class, Object.class)).isBound()) {
-				return defaultScheme;
-			}
-			return binder.bind(sslPrefix + ".enabled", Boolean.class).orElseGet(() -> true) ? "https" : "http";
+			return binder.bind(sslPrefix + ".enabled", Boolean.class)
+				.map((enabled) -> enabled ? "https" : "http")
+				.orElseGet(() -> hasSslProperty(binder, sslPrefix) ? "https" : defaultScheme);
 		});
+	}
+
+	/**
+	 * A WAR can lack Spring Boot's class. Without a web server, nothing else checks the
+	 * values.
+	 */
+	private boolean hasSslProperty(Binder binder, String prefix) {
+		Class<?> ssl = OptionalClass.SERVER_SSL.load(this.context.getClassLoader());
+		Bindable<?> target = (ssl != null) ? Bindable.of(ssl) : Bindable.mapOf(String.class, Object.class);
+		return binder.bind(prefix, target, new IgnoreErrorsBindHandler()).isBound();
 	}
 
 	/**

@@ -1,5 +1,7 @@
 package io.macula.gossip.contract.discovery;
 
+import java.net.http.HttpClient;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -9,6 +11,7 @@ import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.TestCertificates;
 import org.apache.catalina.LifecycleException;
 import org.apache.catalina.startup.Tomcat;
 import org.awaitility.Awaitility;
@@ -16,6 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,6 +41,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.util.StringUtils;
+import org.springframework.util.function.ThrowingSupplier;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
@@ -54,6 +61,11 @@ class AddressContractTests {
 	private static final Cluster cluster = Cluster.inMemory();
 
 	private static DiscoveryClient discovery;
+
+	@TempDir
+	private static Path directory;
+
+	private static TestCertificates certificates;
 
 	@BeforeAll
 	static void startCaller() {
@@ -170,6 +182,38 @@ class AddressContractTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "server.ssl.port=8443", "server.ssl.enable=false", "server.ssl.enabled=false",
+			"management.server.ssl.port=8443", "management.server.ssl.enable=true" })
+	void propertyThatDoesNotTurnSslOnShouldLeaveTheSchemesAtHttp(String property) {
+		try (ConfigurableApplicationContext context = cluster.start(Shop.class,
+				new Form("", true).properties(property))) {
+			assertCallable();
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "server.ssl.key-store, server.ssl.port=8443, https, https",
+			"server.ssl.keyStore, management.server.ssl.port=8443, https, https",
+			"server.ssl.key-store, management.server.ssl.enabled=false, https, http",
+			"management.server.ssl.key-store, server.ssl.port=8443, http, https" })
+	void keystoreShouldTurnSslOn(String keystore, String other, String scheme, String managementScheme)
+			throws Exception {
+		if (certificates == null) {
+			certificates = TestCertificates.create(directory);
+		}
+		String prefix = keystore.substring(0, keystore.lastIndexOf('.'));
+		try (ConfigurableApplicationContext context = cluster.start(Shop.class,
+				StringUtils.concatenateStringArrays(new Form("", true).properties(other),
+						new String[] { keystore + "=" + certificates.store().toUri(),
+								prefix + ".key-store-password=changeit", prefix + ".key-alias=node" }))) {
+			ServiceInstance instance = assertServes();
+			assertThat(instance.getScheme()).isEqualTo(scheme);
+			assertThat(managementSchemeOf(instance)).isEqualTo(managementScheme);
+			assertCallable();
+		}
+	}
+
 	@Test
 	void whenTheWebServerIsDisabledShouldPublishNoPort() {
 		try (ConfigurableApplicationContext context = cluster.start(Shop.class, WEB, "server.port=-1")) {
@@ -231,13 +275,24 @@ class AddressContractTests {
 	private static void assertCallable() {
 		ServiceInstance instance = assertServes();
 		Map<String, String> metadata = instance.getMetadata();
-		assertThat(get("http://%s:%s%s/%s".formatted(instance.getHost(), metadata.get(ServiceMetadata.MANAGEMENT_PORT),
-				metadata.get(ServiceMetadata.MANAGEMENT_CONTEXT_PATH), metadata.get(ServiceMetadata.HEALTH_PATH))))
+		assertThat(get("%s://%s:%s%s/%s".formatted(managementSchemeOf(instance), instance.getHost(),
+				metadata.get(ServiceMetadata.MANAGEMENT_PORT), metadata.get(ServiceMetadata.MANAGEMENT_CONTEXT_PATH),
+				metadata.get(ServiceMetadata.HEALTH_PATH))))
 			.contains("status");
 	}
 
+	private static String managementSchemeOf(ServiceInstance instance) {
+		return instance.getMetadata().getOrDefault(ServiceMetadata.MANAGEMENT_SCHEME, instance.getScheme());
+	}
+
 	private static String get(String uri) {
-		return RestClient.create()
+		HttpClient.Builder client = HttpClient.newBuilder();
+		if (certificates != null) {
+			client.sslContext(ThrowingSupplier.of(certificates::context).get());
+		}
+		return RestClient.builder()
+			.requestFactory(new JdkClientHttpRequestFactory(client.build()))
+			.build()
 			.get()
 			.uri(uri)
 			.retrieve()
