@@ -28,9 +28,13 @@ final class CronRuns {
 	private final Map<String, State> schedules = new LinkedHashMap<>();
 
 	void declare(DeclaredJob job, long now) {
+		List<String> keys = job.schedules().stream().map(CronSchedule::key).toList();
 		this.schedules.values()
-			.removeIf((state) -> state.schedule.job().equals(job.name()) && !job.schedules().contains(state.schedule));
-		job.schedules().forEach((schedule) -> this.schedules.putIfAbsent(schedule.key(), new State(schedule, now)));
+			.removeIf((state) -> state.schedule.job().equals(job.name()) && !keys.contains(state.schedule.key()));
+		for (CronSchedule schedule : job.schedules()) {
+			// The scheduler's zone is known later, and what is accounted for stays
+			this.schedules.computeIfAbsent(schedule.key(), (key) -> new State(schedule, now)).schedule = schedule;
+		}
 	}
 
 	/**
@@ -89,7 +93,7 @@ final class CronRuns {
 		for (State state : of(job)) {
 			// A direct call passes over no run whose trigger has yet to call
 			state.passedUntil = state.wasTriggered ? state.triggeredAt : now + EARLY_MILLIS;
-			if (untracked.test(state.schedule.key())) {
+			if (state.schedule.keys().stream().allMatch(untracked)) {
 				state.accountFor(state.passedUntil);
 			}
 		}
@@ -97,17 +101,21 @@ final class CronRuns {
 
 	Map<String, Long> report() {
 		Map<String, Long> report = new HashMap<>();
-		this.schedules.forEach(
-				(key, state) -> report.put(key, (state.accountedUntil > 0) ? state.accountedUntil : -state.declaredAt));
+		for (State state : this.schedules.values()) {
+			long time = (state.accountedUntil > 0) ? state.accountedUntil : -state.declaredAt;
+			state.schedule.keys().forEach((key) -> report.put(key, time));
+		}
 		return report;
 	}
 
 	void merge(Map<String, Long> report) {
-		this.schedules.forEach((key, state) -> {
-			long time = report.getOrDefault(key, 0L);
-			state.accountFor(time);
-			state.declaredAt = (time < 0) ? Math.min(state.declaredAt, -time) : state.declaredAt;
-		});
+		for (State state : this.schedules.values()) {
+			for (String key : state.schedule.keys()) {
+				long time = report.getOrDefault(key, 0L);
+				state.accountFor(time);
+				state.declaredAt = (time < 0) ? Math.min(state.declaredAt, -time) : state.declaredAt;
+			}
+		}
 	}
 
 	private List<State> of(String job) {
@@ -119,7 +127,7 @@ final class CronRuns {
 
 	private static final class State {
 
-		private final CronSchedule schedule;
+		private CronSchedule schedule;
 
 		/** When the first known instance had the schedule. */
 		private long declaredAt;

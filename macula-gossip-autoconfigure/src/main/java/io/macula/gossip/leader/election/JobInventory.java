@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The jobs that an instance has.
  *
  * @param jobs the names of its {@linkplain DeclaredJob declared jobs}
- * @param cronRuns for each of its {@linkplain CronSchedule#key() schedules}, the time up
+ * @param cronRuns for each of its {@linkplain CronSchedule#keys() schedules}, the time up
  * to which the runs are accounted for, in milliseconds since the epoch; until then, the
  * negated time since which the schedule is known
  */

@@ -31,15 +31,17 @@ public record DeclaredJob(String name, boolean startUpTask, List<CronSchedule> s
 	/**
 	 * Describe a method, unless only the application calls it or its schedule is off.
 	 */
-	static Optional<DeclaredJob> of(String bean, Method method, ConfigurableListableBeanFactory beans) {
-		Job job = new Job(bean, method);
-		// By type, because the bean's name differs between Spring 6 and 7
-		boolean scheduling = beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, false,
-				false).length > 0;
+	static Optional<DeclaredJob> of(Job job, Method method, ConfigurableListableBeanFactory beans) {
+		boolean scheduling = isSchedulingEnabled(beans);
 		List<CronSchedule> schedules = scheduling ? schedules(job.name(), method, beans) : List.of();
 		FirstRun firstRun = job.firstRun();
 		boolean called = !schedules.isEmpty() || (firstRun != null && (scheduling || !firstRun.scheduled()));
 		return called ? Optional.of(new DeclaredJob(job.name(), job.isStartUpTask(), schedules)) : Optional.empty();
+	}
+
+	static boolean isSchedulingEnabled(ConfigurableListableBeanFactory beans) {
+		// By type, because the bean's name differs between Spring 6 and 7
+		return beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, false, false).length > 0;
 	}
 
 	private static List<CronSchedule> schedules(String job, Method method, ConfigurableBeanFactory beans) {
@@ -50,8 +52,10 @@ public record DeclaredJob(String name, boolean startUpTask, List<CronSchedule> s
 			// Spring reports an invalid expression, and "-" turns the job off
 			if (CronExpression.isValidExpression(cron)) {
 				String zone = Objects.toString(values.resolveStringValue(scheduled.zone()), "");
-				schedules.add(new CronSchedule(job, CronExpression.parse(cron),
-						zone.isBlank() ? ZoneId.systemDefault() : StringUtils.parseTimeZoneString(zone).toZoneId()));
+				ZoneId declared = zone.isBlank() ? ZoneId.systemDefault()
+						: StringUtils.parseTimeZoneString(zone).toZoneId();
+				schedules.add(new CronSchedule(job, CronExpression.parse(cron), declared, declared,
+						zone.isBlank() ? scheduled.scheduler() : null));
 			}
 		}
 		return schedules;

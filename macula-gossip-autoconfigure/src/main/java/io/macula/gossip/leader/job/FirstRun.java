@@ -7,11 +7,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * Marks a method that Spring runs at every start, so that its first run is caught up on
@@ -35,19 +38,34 @@ public record FirstRun(boolean scheduled, String scheduler, boolean recurring) {
 			"org.springframework.boot.CommandLineRunner", "afterSingletonsInstantiated",
 			SmartInitializingSingleton.class.getName());
 
-	static Optional<FirstRun> of(Method method) {
+	static Optional<FirstRun> of(Method method, ConfigurableListableBeanFactory beans) {
 		Set<Scheduled> schedules = AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class);
-		boolean recurring = schedules.stream().anyMatch(FirstRun::isPeriodic);
+		boolean recurring = schedules.stream().anyMatch((schedule) -> isPeriodic(schedule, beans));
 		return schedules.stream()
-			.filter((schedule) -> schedule.cron().isEmpty())
+			.filter((schedule) -> !isSet(schedule.cron(), beans))
 			.map((schedule) -> new FirstRun(true, schedule.scheduler(), recurring))
 			.findFirst()
 			.or(() -> Optional.ofNullable(isStartUpTask(method) ? new FirstRun(false, "", false) : null));
 	}
 
-	private static boolean isPeriodic(Scheduled schedule) {
-		return schedule.fixedDelay() >= 0 || !schedule.fixedDelayString().isEmpty() || schedule.fixedRate() >= 0
-				|| !schedule.fixedRateString().isEmpty();
+	private static boolean isPeriodic(Scheduled schedule, ConfigurableListableBeanFactory beans) {
+		return schedule.fixedDelay() >= 0 || schedule.fixedRate() >= 0 || isSet(schedule.fixedDelayString(), beans)
+				|| isSet(schedule.fixedRateString(), beans);
+	}
+
+	/**
+	 * Spring ignores an attribute that resolves to an empty text. Without scheduling it
+	 * resolves none.
+	 */
+	private static boolean isSet(String attribute, ConfigurableListableBeanFactory beans) {
+		try {
+			return StringUtils.hasText(attribute) && (!DeclaredJob.isSchedulingEnabled(beans)
+					|| StringUtils.hasLength(new EmbeddedValueResolver(beans).resolveStringValue(attribute)));
+		}
+		catch (RuntimeException ex) {
+			// Spring reports it, with the method's name
+			return true;
+		}
 	}
 
 	private static boolean isStartUpTask(Method method) {

@@ -8,6 +8,8 @@ import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.reactive.ReactiveMethod;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
 /**
  * Identifies one {@link LeaderOnly} method of one bean across the instances. It also
  * tracks whether its catch-up run is in progress, so that no regular call runs beside
@@ -25,12 +27,13 @@ public final class Job {
 
 	private CatchingUp catchingUp = CatchingUp.NO;
 
-	Job(String bean, Method method) {
+	Job(String bean, Method method, ConfigurableListableBeanFactory beans) {
 		this(Stream.of(method.getParameterTypes())
 			.limit(ReactiveMethod.parameterCount(method))
 			.map(Class::getSimpleName)
 			.collect(Collectors.joining(",", bean + "." + method.getName() + "(", ")")),
-				FirstRun.of(method).orElse(null), ReactiveMethod.of(method).orElse(null), ListenerMethod.of(method));
+				FirstRun.of(method, beans).orElse(null), ReactiveMethod.of(method).orElse(null),
+				ListenerMethod.of(method));
 	}
 
 	public Job(String name, @Nullable FirstRun firstRun, @Nullable ReactiveMethod reactive,

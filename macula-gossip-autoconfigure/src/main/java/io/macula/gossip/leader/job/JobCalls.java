@@ -73,6 +73,13 @@ public final class JobCalls {
 		return this.jobs;
 	}
 
+	void declare(DeclaredJob job) {
+		this.jobs.declare(job);
+		if (job.schedules().stream().anyMatch((schedule) -> schedule.scheduler() != null)) {
+			this.scheduling.get().zones().apply(job, this.jobs::declare);
+		}
+	}
+
 	@Nullable Object invoke(Job job, ProxyMethodInvocation call) throws Throwable {
 		Caller caller = Caller.of(call);
 		ListenerMethod listener = job.listener();

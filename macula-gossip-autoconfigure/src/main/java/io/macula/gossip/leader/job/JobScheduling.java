@@ -3,12 +3,16 @@ package io.macula.gossip.leader.job;
 import java.lang.reflect.Method;
 import java.time.Instant;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.macula.gossip.Internal;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
@@ -18,22 +22,66 @@ import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
 /**
  * Makes the catch-up calls of {@code @Scheduled} methods with the scheduler, error
- * handler and observations that Spring uses for them. Thread-safe.
+ * handler and observations that Spring uses for them, and finds the schedulers of cron
+ * jobs. Thread-safe.
  */
 @Internal
-public final class JobScheduling implements SchedulingConfigurer, DisposableBean {
+public final class JobScheduling
+		implements SchedulingConfigurer, ApplicationListener<ContextRefreshedEvent>, DisposableBean {
 
-	private final TaskSchedulerRouter router = new TaskSchedulerRouter();
+	private final BeanFactory beans;
+
+	private final Router router = new Router();
+
+	private final SchedulerZones zones = new SchedulerZones(this::schedulerOf);
+
+	private final AtomicBoolean configured = new AtomicBoolean();
+
+	private final AtomicBoolean refreshed = new AtomicBoolean();
 
 	private volatile ScheduledTaskRegistrar registrar = new ScheduledTaskRegistrar();
 
 	public JobScheduling(BeanFactory beans) {
+		this.beans = beans;
 		this.router.setBeanFactory(beans);
 	}
 
 	@Override
 	public void configureTasks(ScheduledTaskRegistrar registrar) {
 		this.registrar = registrar;
+		stepDone(this.configured);
+	}
+
+	/**
+	 * Spring's own listener schedules the jobs. It is a post-processor, and so comes
+	 * before this one.
+	 */
+	@Override
+	public void onApplicationEvent(ContextRefreshedEvent event) {
+		if (event.getApplicationContext() instanceof ConfigurableApplicationContext context
+				&& context.getBeanFactory() == this.beans) {
+			stepDone(this.refreshed);
+		}
+	}
+
+	/**
+	 * With an asynchronous multicaster, either step can be the last.
+	 */
+	private void stepDone(AtomicBoolean step) {
+		step.set(true);
+		if (this.configured.get() && this.refreshed.get()) {
+			this.zones.schedulersChosen();
+		}
+	}
+
+	SchedulerZones zones() {
+		return this.zones;
+	}
+
+	private TaskScheduler schedulerOf(String qualifier) {
+		TaskScheduler scheduler = this.registrar.getScheduler();
+		return (scheduler == null || scheduler.getClass() == TaskSchedulerRouter.class)
+				? this.router.targetOf(qualifier) : scheduler;
 	}
 
 	Runnable observedCall(Object bean, Method method) {
@@ -53,6 +101,18 @@ public final class JobScheduling implements SchedulingConfigurer, DisposableBean
 	@Override
 	public void destroy() {
 		this.router.destroy();
+	}
+
+	/**
+	 * Spring's router does not pass on the clock of its targets.
+	 */
+	private static final class Router extends TaskSchedulerRouter {
+
+		TaskScheduler targetOf(String qualifier) {
+			return determineTargetScheduler(new Qualified(qualifier, () -> {
+			}));
+		}
+
 	}
 
 	private record Qualified(String qualifier, Runnable task) implements SchedulingAwareRunnable {

@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.macula.gossip.leader.LeaderOnly;
@@ -20,14 +21,21 @@ import org.springframework.aop.support.AopUtils;
  */
 final class LeaderOnlyInterceptor implements MethodInterceptor {
 
-	private final String bean;
+	private final Function<Method, Job> otherJobs;
 
 	private final Supplier<JobCalls> calls;
 
-	private final Map<Method, Job> methods = new ConcurrentHashMap<>();
+	private final Map<Method, Job> methods;
 
-	LeaderOnlyInterceptor(String bean, Supplier<JobCalls> calls) {
-		this.bean = bean;
+	/**
+	 * Create an instance.
+	 * @param jobs the jobs whose placeholders were resolved when Spring scheduled them
+	 * @param otherJobs describes a method that is not among them, such as a proxy's
+	 * @param calls makes the calls
+	 */
+	LeaderOnlyInterceptor(Map<Method, Job> jobs, Function<Method, Job> otherJobs, Supplier<JobCalls> calls) {
+		this.methods = new ConcurrentHashMap<>(jobs);
+		this.otherJobs = otherJobs;
 		this.calls = calls;
 	}
 
@@ -36,8 +44,7 @@ final class LeaderOnlyInterceptor implements MethodInterceptor {
 		Method method = AopUtils.getMostSpecificMethod(invocation.getMethod(),
 				Objects.requireNonNull(invocation.getThis()).getClass());
 		return this.calls.get()
-			.invoke(this.methods.computeIfAbsent(method, (key) -> new Job(this.bean, method)),
-					(ProxyMethodInvocation) invocation);
+			.invoke(this.methods.computeIfAbsent(method, this.otherJobs), (ProxyMethodInvocation) invocation);
 	}
 
 }

@@ -2,7 +2,9 @@ package io.macula.gossip.leader.job;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
@@ -96,7 +98,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 		this.context = context;
 		this.scoped = new ScopedJobBeans(context.getBeanFactory());
 		// Replaced in each proxy by an advisor that knows the bean's name
-		this.advisor = advisorFor("");
+		this.advisor = advisorFor("", Map.of());
 		setProxyTargetClass(true);
 		// A skipped method opens no transaction
 		setBeforeExistingAdvisors(true);
@@ -104,8 +106,9 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 		setOrder(Ordered.LOWEST_PRECEDENCE - 1);
 	}
 
-	private Advisor advisorFor(String bean) {
-		return new DefaultPointcutAdvisor(POINTCUT, new LeaderOnlyInterceptor(bean, this::calls));
+	private Advisor advisorFor(String bean, Map<Method, Job> jobs) {
+		return new DefaultPointcutAdvisor(POINTCUT, new LeaderOnlyInterceptor(jobs,
+				(method) -> new Job(bean, method, this.context.getBeanFactory()), this::calls));
 	}
 
 	@Override
@@ -120,7 +123,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 
 	private void declareJobs() {
 		for (DeclaredJob job = this.found.poll(); job != null; job = this.found.poll()) {
-			calls().jobs().declare(job);
+			calls().declare(job);
 		}
 	}
 
@@ -223,6 +226,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
 		String beanName = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
+		Map<Method, Job> jobs = new HashMap<>();
 		if (isEligible(type)) {
 			this.hasJobs = true;
 			boolean standalone = Standalone.isRequested(this.context.getEnvironment());
@@ -230,7 +234,8 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 			ReflectionUtils.doWithMethods(type, (method) -> {
 				check(type, method);
 				Method specific = AopUtils.getMostSpecificMethod(method, type);
-				Job job = new Job(beanName, specific);
+				Job job = jobs.computeIfAbsent(specific,
+						(key) -> new Job(beanName, key, this.context.getBeanFactory()));
 				if (!standalone) {
 					Advisory.check("the callers of " + job.name(), () -> {
 						warnIfBypassed(type, method);
@@ -241,7 +246,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 				}
 				// A meter that exists from the start shows a job that never succeeds
 				this.statistics.of(job);
-				DeclaredJob.of(beanName, specific, this.context.getBeanFactory()).ifPresent(this.found::add);
+				DeclaredJob.of(job, specific, this.context.getBeanFactory()).ifPresent(this.found::add);
 			}, (method) -> !method.isSynthetic() && AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class));
 			if (!standalone && this.scanned.add(type)) {
 				SelfCalls.warnAbout(ClassUtils.getUserClass(type));
@@ -254,7 +259,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 		Advisor shared = Objects.requireNonNull(this.advisor);
 		if (result instanceof Advised advised && advised.indexOf(shared) >= 0) {
 			this.scoped.created(name, result);
-			advised.replaceAdvisor(shared, advisorFor(beanName));
+			advised.replaceAdvisor(shared, advisorFor(beanName, jobs));
 		}
 		return result;
 	}

@@ -1,10 +1,18 @@
 package io.macula.gossip.compatibility;
 
-import io.macula.gossip.leader.LeaderOnly;
+import java.time.Duration;
+import java.util.TimeZone;
+import java.util.concurrent.locks.LockSupport;
 
+import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.leader.Leadership;
+
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.stereotype.Component;
 
 /**
@@ -15,6 +23,30 @@ import org.springframework.stereotype.Component;
 @EnableScheduling
 @ConditionalOnProperty("job.cron")
 public class CronJob {
+
+	/**
+	 * Keep the scheduler's only thread busy until this instance leads, so that a cron
+	 * call is late.
+	 */
+	@Bean
+	@ConditionalOnProperty("job.late")
+	static SchedulingConfigurer busyScheduler(Leadership leadership) {
+		return (registrar) -> registrar.addOneTimeTask(() -> {
+			while (!leadership.isLeader() && !Thread.currentThread().isInterrupted()) {
+				LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
+			}
+		}, Duration.ZERO);
+	}
+
+	/**
+	 * Set the default zone after the job's bean is created, and before the scheduler is.
+	 */
+	@Bean
+	@ConditionalOnProperty("job.zone")
+	static TimeZone defaultZone(CronJob job, @Value("${job.zone}") String zone) {
+		TimeZone.setDefault(TimeZone.getTimeZone(zone));
+		return TimeZone.getDefault();
+	}
 
 	@LeaderOnly
 	@Scheduled(cron = "${job.cron}")

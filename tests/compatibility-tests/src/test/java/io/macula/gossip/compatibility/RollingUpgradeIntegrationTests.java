@@ -1,6 +1,7 @@
 package io.macula.gossip.compatibility;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +16,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,6 +68,27 @@ class RollingUpgradeIntegrationTests {
 		assertThat(lines).noneMatch((line) -> line.contains("have both been leading"));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "true, job.other", "true, job.zone", "false, job.zone" })
+	void lateCronCallShouldNotRepeatTheRunOfAnotherRelease(boolean upgrade, String property) throws Exception {
+		String[] job = { "--job.cron=*/5 * * * * *", "--" + property + "=Pacific/Chatham", "--job.late=true" };
+		Node first = start(upgrade ? Build.BASELINE : Build.CURRENT, job);
+		Node second = start(upgrade ? Build.CURRENT : Build.BASELINE, job);
+		int before = runs(first).size();
+		Awaitility.await().until(() -> runs(first).size() > before);
+		first.terminate();
+		Awaitility.await().until(() -> !runs(second).isEmpty());
+		assertThat(runs(second).get(0)).isGreaterThanOrEqualTo(Collections.max(runs(first)) + 5);
+	}
+
+	private static List<Long> runs(Node node) {
+		return node.log()
+			.lines()
+			.filter((line) -> line.startsWith("Ran at "))
+			.map((line) -> Long.valueOf(line.substring("Ran at ".length())))
+			.toList();
+	}
+
 	private void replaceLeader(Build build) throws Exception {
 		Node leader = awaitLeader();
 		this.running.remove(leader);
@@ -72,15 +98,20 @@ class RollingUpgradeIntegrationTests {
 	}
 
 	private void start(Build build) throws Exception {
+		start(build, "--job.cron=* * * * * *");
+	}
+
+	private Node start(Build build, String... job) throws Exception {
 		// Starting a JVM can starve the leader of CPU. Use a long probe timeout, so that
 		// the other nodes do not mark the leader down.
-		Node node = Node.of(build, this.cluster, "--spring.application.name=sample",
-				"--macula.gossip.leader.enabled=true", "--macula.gossip.failure-detection.probe-timeout=30s",
-				"--" + HandoverLog.DEBUG, "--job.cron=* * * * * *");
+		String[] arguments = { "--spring.application.name=sample", "--macula.gossip.leader.enabled=true",
+				"--macula.gossip.failure-detection.probe-timeout=30s", "--" + HandoverLog.DEBUG };
+		Node node = Node.of(build, this.cluster, StringUtils.concatenateStringArrays(arguments, job));
 		this.started.add(node);
 		this.running.add(node);
 		node.awaitStart();
 		awaitLeader();
+		return node;
 	}
 
 	private Node awaitLeader() {

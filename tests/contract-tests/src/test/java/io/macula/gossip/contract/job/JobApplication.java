@@ -3,6 +3,7 @@ package io.macula.gossip.contract.job;
 import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.TimeZone;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -51,7 +52,14 @@ class JobApplication {
 		ZonedDateTime due = ZonedDateTime.now().plusSeconds(seconds).withNano(0);
 		for (ConfigurableApplicationContext context : contexts) {
 			TestPropertyValues.of("cron=%d %d * * * *".formatted(due.getSecond(), due.getMinute())).applyTo(context);
-			context.getBean(CronJobs.class);
+			TimeZone original = TimeZone.getDefault();
+			TimeZone.setDefault(context.getEnvironment().getProperty("zone-of-new-beans", TimeZone.class, original));
+			try {
+				context.getBean(CronJobs.class);
+			}
+			finally {
+				TimeZone.setDefault(original);
+			}
 		}
 		return ZonedDateTime.now().isBefore(due);
 	}

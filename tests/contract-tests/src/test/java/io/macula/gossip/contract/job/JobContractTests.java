@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
@@ -96,12 +97,28 @@ class JobContractTests {
 	 */
 	@Test
 	void whenACronCallIsLateInAHandoverShouldSkipItButNotADirectCall() {
-		withEnoughLeadTime(this::handOverWithALateCall);
+		withEnoughLeadTime(
+				(seconds) -> handOverWithALateCall(seconds, start(Scheduler.ONE_THREAD), start(Scheduler.ONE_THREAD)));
 	}
 
-	private boolean handOverWithALateCall(int seconds) {
-		ConfigurableApplicationContext first = start(Scheduler.ONE_THREAD);
-		ConfigurableApplicationContext second = start(Scheduler.ONE_THREAD);
+	@Test
+	void whenOnlyTheSchedulersOfTwoInstancesShareAZoneShouldSkipALateCronCall() {
+		withEnoughLeadTime(
+				(seconds) -> handOverWithALateCall(seconds, startInZone("Asia/Tokyo"), startInZone("America/Lima")));
+	}
+
+	/**
+	 * Start an instance whose cron jobs are created in another default zone than its
+	 * scheduler.
+	 */
+	private ConfigurableApplicationContext startInZone(String zone) {
+		ConfigurableApplicationContext context = start(Scheduler.ONE_THREAD);
+		TestPropertyValues.of("zone-of-new-beans=" + zone).applyTo(context);
+		return context;
+	}
+
+	private boolean handOverWithALateCall(int seconds, ConfigurableApplicationContext first,
+			ConfigurableApplicationContext second) {
 		Awaitility.await().until(() -> skipped(second) == 5);
 		CompletableFuture<Void> release = new CompletableFuture<>();
 		second.getBean(ThreadPoolTaskScheduler.class).submit(() -> release.get(1, TimeUnit.MINUTES));
