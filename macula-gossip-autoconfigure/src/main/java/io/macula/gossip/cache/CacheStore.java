@@ -9,6 +9,7 @@ import io.macula.gossip.support.OptionalClass;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.support.NoOpCache;
 
 /**
  * Where a cache keeps its entries, judged by its native cache.
@@ -102,13 +103,16 @@ enum CacheStore {
 
 	/**
 	 * Return a live view of the keys of a map or a Caffeine cache, or {@code null} for
-	 * another store.
+	 * another store. A {@link NoOpCache} has none, and so counts as local: an instance
+	 * without caching still evicts on the others.
 	 */
 	static @Nullable Iterable<?> keysOf(Object store) {
 		if (store instanceof ConcurrentHashMap<?, ?> map) {
 			return () -> map.keySet().stream().map(Object.class::cast).iterator();
 		}
-
+		if (store instanceof NoOpCache) {
+			return List.of();
+		}
 		return CAFFEINE ? CaffeineKeys.of(store) : null;
 	}
 

@@ -15,7 +15,6 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.cache.CacheManager;
-import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.core.NativeDetector;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -46,8 +45,8 @@ public final class DirectEvictionPostProcessor extends AbstractAutoProxyCreator 
 	@Override
 	protected Object @Nullable [] getAdvicesAndAdvisorsForBean(Class<?> type, String bean,
 			@Nullable TargetSource source) {
-		if (!CacheManager.class.isAssignableFrom(type) || type.isInterface() || type == NoOpCacheManager.class
-				|| CacheStore.isSharedClass(type) || ManagedCaches.isLoadBalancers(type)) {
+		if (!CacheManager.class.isAssignableFrom(type) || type.isInterface() || CacheStore.isSharedClass(type)
+				|| ManagedCaches.isLoadBalancers(type)) {
 			return DO_NOT_PROXY;
 		}
 		try {

@@ -158,7 +158,7 @@ final class ManagedCaches {
 	}
 
 	private static boolean createsLocalCaches(CacheManager manager) {
-		return manager instanceof ConcurrentMapCacheManager
+		return manager instanceof ConcurrentMapCacheManager || manager instanceof NoOpCacheManager
 				|| (CacheWrappers.CONTEXT_SUPPORT && manager instanceof CaffeineCacheManager);
 	}
 

@@ -22,6 +22,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.support.NoOpCacheManager;
 
 /**
  * Warns about each entry of {@code macula.gossip.cache.names} that names no cache. Most
@@ -53,7 +54,7 @@ final class CacheNameCheck implements SmartInitializingSingleton {
 		List<String> unknown = new ArrayList<>(this.configured);
 		unknown.removeIf((name) -> (name.equals("*") && (!real.isEmpty() || mayCreateCaches())) || name.isBlank()
 				|| real.contains(name));
-		if (!unknown.isEmpty()) {
+		if (!unknown.isEmpty() && !isCachingOff()) {
 			this.beans.getBeanProvider(CacheOperationSource.class).forEach((source) -> addAnnotated(source, real));
 			real.addAll(JCacheAnnotations.filled(this.beans));
 			unknown.removeIf((name) -> name.equals("*") ? !real.isEmpty() : real.contains(name));
@@ -62,10 +63,26 @@ final class CacheNameCheck implements SmartInitializingSingleton {
 	}
 
 	private boolean mayCreateCaches() {
-		return Stream.of(CacheManager.class, CacheResolver.class, CachingConfigurer.class)
+		return !beansOf(CacheManager.class, CacheResolver.class, CachingConfigurer.class).isEmpty();
+	}
+
+	/**
+	 * Such a manager ignores the names that it would otherwise have been given.
+	 */
+	private boolean isCachingOff() {
+		List<String> managers = beansOf(CacheManager.class);
+		return !managers.isEmpty()
+				&& managers.stream().allMatch((name) -> this.beans.isTypeMatch(name, NoOpCacheManager.class));
+	}
+
+	private List<String> beansOf(Class<?>... types) {
+		return Stream.of(types)
 			.flatMap((type) -> Stream.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, type)))
-			.map(this.beans::getType)
-			.anyMatch((type) -> type == null || !LocalCaches.isLoadBalancers(type));
+			.filter((name) -> {
+				Class<?> type = this.beans.getType(name);
+				return type == null || !LocalCaches.isLoadBalancers(type);
+			})
+			.toList();
 	}
 
 	private void addAnnotated(CacheOperationSource source, Set<String> names) {
