@@ -25,6 +25,7 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.cache.Cache;
@@ -170,10 +171,11 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 
 	/**
 	 * Report each cache manager once, when it is known to have a covered cache.
+	 * @param owner the beans whose destruction ends the reports
 	 * @param check takes the manager's bean name, and only warns
 	 */
-	public void onCoveredManager(Consumer<String> check) {
-		Advisory.check("the cache managers", () -> this.caches.onCoveredManager(
+	public void onCoveredManager(BeanFactory owner, Consumer<String> check) {
+		Advisory.check("the cache managers", () -> this.caches.onCoveredManager(owner,
 				(manager) -> Advisory.check("the cache manager '%s'".formatted(manager), () -> check.accept(manager))));
 	}
 

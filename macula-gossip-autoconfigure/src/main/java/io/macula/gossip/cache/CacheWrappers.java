@@ -76,6 +76,10 @@ final class CacheWrappers {
 		return (inner != cache) ? TransactionAware.decorate(replaced) : replaced;
 	}
 
+	static Cache withTransactions(Cache cache) {
+		return TransactionAware.decorate(cache);
+	}
+
 	/**
 	 * Spring's decorator holds no entries, but can hide one that does.
 	 */

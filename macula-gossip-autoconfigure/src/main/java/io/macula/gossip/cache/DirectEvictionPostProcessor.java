@@ -83,7 +83,7 @@ public final class DirectEvictionPostProcessor extends AbstractAutoProxyCreator 
 		BroadcastCaches caches = this.beans.getBean(BroadcastCaches.class);
 		this.evictions.open(caches);
 		this.evictions.createListedCaches();
-		caches.onCoveredManager((manager) -> {
+		caches.onCoveredManager(this.beans, (manager) -> {
 			// A scoped manager is wrapped whenever its scope creates it
 			String target = ScopedProxyUtils.getTargetBeanName(manager);
 			boolean scoped = this.beans.containsBean(target);

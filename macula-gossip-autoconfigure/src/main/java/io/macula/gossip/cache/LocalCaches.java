@@ -16,11 +16,13 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.macula.gossip.Internal;
+import io.macula.gossip.support.ContextDestruction;
 import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.util.function.SingletonSupplier;
@@ -156,8 +158,9 @@ public final class LocalCaches {
 	/**
 	 * A manager that creates its caches on first use is reported at once if its caches
 	 * will be covered. Otherwise it is reported when the first such cache is seen.
+	 * @param owner the listener's beans, which may be those of a child context
 	 */
-	void onCoveredManager(Consumer<String> listener) {
+	void onCoveredManager(BeanFactory owner, Consumer<String> listener) {
 		Set<String> reported = ConcurrentHashMap.newKeySet();
 		Consumer<String> once = (manager) -> {
 			if (reported.add(manager)) {
@@ -165,6 +168,7 @@ public final class LocalCaches {
 			}
 		};
 		this.managerListeners.add(once);
+		ContextDestruction.register(owner, () -> this.managerListeners.remove(once));
 		new TreeSet<>(this.coveredManagers).forEach(once);
 		all(this::includes);
 		if (this.names.lists("*") || this.managed.hasOneManager()) {
@@ -204,7 +208,7 @@ public final class LocalCaches {
 		// Without a stable native cache, it would be kept once for each call
 		if (key.equals(new StoreKey(cache))) {
 			if (found.manager() != null || this.managed.hasRenamed(cache.getName())) {
-				addManaged(key, cache, use, found);
+				this.used.addManaged(key, cache, use, found.manager() != null && isHeld(cache, found.cache()));
 			}
 			else {
 				this.used.addUnmanaged(key, cache, use);
@@ -217,10 +221,9 @@ public final class LocalCaches {
 	 * A manager that returns the same object twice holds it. Spring's transaction-aware
 	 * decorator can be new for each call, although the cache inside is held.
 	 */
-	private void addManaged(StoreKey key, Cache cache, UsedCaches.Use use, Found listed) {
-		Cache inner = CacheWrappers.withoutTransactions(cache);
-		boolean held = listed.manager() != null && CacheWrappers.withoutTransactions(listed.cache()) == inner;
-		this.used.addManaged(key, (held && listed.cache() != cache) ? inner : cache, use, held);
+	private static boolean isHeld(Cache cache, Cache listed) {
+		return listed == cache || (WeakCache.followsStore(cache)
+				&& CacheWrappers.withoutTransactions(listed) == CacheWrappers.withoutTransactions(cache));
 	}
 
 	/**

@@ -1,13 +1,11 @@
 package io.macula.gossip.cache;
 
-import java.lang.ref.WeakReference;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,12 +32,13 @@ final class UsedCaches {
 
 	@Nullable Use get(StoreKey key) {
 		Entry entry = this.entries.get(key);
-		return (entry != null && entry.cache().get() != null) ? entry.use() : null;
+		return (entry != null && entry.cache().hasOriginal()) ? entry.use() : null;
 	}
 
 	/**
 	 * Remember a manager's cache.
-	 * @param held whether the manager holds this very object, which it may replace
+	 * @param held whether the manager holds this object, or the one inside Spring's
+	 * transaction-aware decorator. It may replace or drop that.
 	 */
 	void addManaged(StoreKey key, Cache cache, Use use, boolean held) {
 		add(key, cache, use, !held);
@@ -64,7 +63,7 @@ final class UsedCaches {
 
 	private void add(StoreKey key, Cache cache, Use use, boolean keptAlive) {
 		this.entries.values().removeIf((each) -> each.cache().get() == null);
-		this.entries.put(key, new Entry(keptAlive ? () -> cache : new WeakReference<>(cache)::get, use));
+		this.entries.put(key, new Entry(new WeakCache(cache), keptAlive ? cache : null, use));
 	}
 
 	void forEach(BiConsumer<Cache, Use> action) {
@@ -89,7 +88,14 @@ final class UsedCaches {
 
 	}
 
-	private record Entry(Supplier<@Nullable Cache> cache, Use use) {
+	/**
+	 * One cache.
+	 *
+	 * @param cache finds it
+	 * @param kept keeps it alive, if nothing else does
+	 * @param use what is known of it
+	 */
+	private record Entry(WeakCache cache, @Nullable Cache kept, Use use) {
 	}
 
 }

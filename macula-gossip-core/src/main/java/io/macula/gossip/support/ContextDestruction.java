@@ -1,5 +1,6 @@
 package io.macula.gossip.support;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -20,8 +21,16 @@ public final class ContextDestruction {
 	 * exist now.
 	 */
 	public static void register(ApplicationContext context, Runnable action) {
-		if (context instanceof ConfigurableApplicationContext configurable
-				&& configurable.getBeanFactory() instanceof DefaultSingletonBeanRegistry registry) {
+		if (context instanceof ConfigurableApplicationContext configurable) {
+			register(configurable.getBeanFactory(), action);
+		}
+	}
+
+	/**
+	 * Do the same for a context's bean factory.
+	 */
+	public static void register(BeanFactory beans, Runnable action) {
+		if (beans instanceof DefaultSingletonBeanRegistry registry) {
 			registry.registerDisposableBean(ObjectUtils.identityToString(action), action::run);
 		}
 	}

@@ -60,7 +60,7 @@ final class DirectUseCheck implements SmartInitializingSingleton {
 	}
 
 	private void check(BroadcastCaches caches) {
-		caches.onCoveredManager((manager) -> {
+		caches.onCoveredManager(this.beans, (manager) -> {
 			// An inner bean cannot be injected, and has no listeners
 			if (this.beans.containsBean(manager)) {
 				checkUsers(manager, caches);

@@ -1,7 +1,9 @@
 package io.macula.gossip.contract.givingup;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -19,9 +21,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -148,14 +150,17 @@ class CacheGivingUpContractTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void cacheThatOnlyTheStarterHoldsShouldGetItsEvictions(boolean directEvictions) {
+	@CsvSource({ "false, false", "false, true", "true, false", "true, true" })
+	void cacheThatOnlyTheStarterHoldsShouldGetItsEvictions(boolean directEvictions, boolean onePerRequest) {
 		Reports reports = (directEvictions ? direct : plain).getBean(Reports.class);
-		TenantManager.asTenant(() -> reports.ofTenant("a", "old"));
+		String name = onePerRequest ? "per-request" : "per-call";
+		BiFunction<String, Object, Object> read = onePerRequest ? reports::withAnObjectPerRequest
+				: reports::withAnObjectPerCall;
+		TenantManager.request(name, onePerRequest, () -> read.apply("a", "old"));
 		System.gc();
-		clearOnOthers(directEvictions ? plain : direct, "tenant");
-		TenantManager.asTenant(() -> assertThat(reports.ofTenant("a", "new")).isEqualTo("new"));
-		clearOnOthers(directEvictions ? plain : direct, "tenant");
+		clearOnOthers(directEvictions ? plain : direct, name);
+		TenantManager.request(name, onePerRequest, () -> assertThat(read.apply("a", "new")).isEqualTo("new"));
+		clearOnOthers(directEvictions ? plain : direct, name);
 	}
 
 	@Test
@@ -257,40 +262,57 @@ class CacheGivingUpContractTests {
 			return value;
 		}
 
-		@Cacheable(cacheNames = "tenant", cacheManager = "tenants", key = "#p0")
-		Object ofTenant(String key, Object value) {
+		@Cacheable(cacheNames = "per-call", cacheManager = "tenants", key = "#p0")
+		Object withAnObjectPerCall(String key, Object value) {
+			return value;
+		}
+
+		@Cacheable(cacheNames = "per-request", cacheManager = "tenants", key = "#p0")
+		Object withAnObjectPerRequest(String key, Object value) {
 			return value;
 		}
 
 	}
 
 	/**
-	 * Shows its cache only to the tenant's thread, and holds only the store.
+	 * Shows a cache only during a request, and holds only its store beyond that.
 	 */
 	static class TenantManager implements CacheManager {
 
-		private static final ThreadLocal<Boolean> tenant = ThreadLocal.withInitial(() -> false);
+		private static final ThreadLocal<Request> current = new ThreadLocal<>();
 
-		private final ConcurrentMap<Object, Object> store = new ConcurrentHashMap<>();
+		private final Map<String, ConcurrentMap<Object, Object>> stores = new ConcurrentHashMap<>();
 
-		static void asTenant(Runnable work) {
-			tenant.set(true);
+		/**
+		 * Run a request, which gets one {@code Cache} object, or a new one for each call.
+		 */
+		static void request(String cache, boolean onePerRequest, Runnable work) {
+			current.set(new Request(cache, onePerRequest, new HashMap<>()));
 			try {
 				work.run();
 			}
 			finally {
-				tenant.remove();
+				current.remove();
 			}
 		}
 
 		@Override
-		public Cache getCache(String name) {
-			return tenant.get() ? new ConcurrentMapCache(name, this.store, true) : null;
+		public Cache getCache(String requested) {
+			Request request = current.get();
+			if (request == null) {
+				return null;
+			}
+			Cache created = new ConcurrentMapCache(request.cache(),
+					this.stores.computeIfAbsent(request.cache(), (name) -> new ConcurrentHashMap<>()), true);
+			return request.onePerRequest() ? request.caches().computeIfAbsent(requested, (name) -> created) : created;
 		}
 
 		@Override
 		public Collection<String> getCacheNames() {
-			return tenant.get() ? List.of("tenant") : List.of();
+			return (current.get() != null) ? List.of(current.get().cache()) : List.of();
+		}
+
+		private record Request(String cache, boolean onePerRequest, Map<String, Cache> caches) {
 		}
 
 	}

@@ -3,6 +3,7 @@ package io.macula.gossip.contract.givingup;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipListener;
@@ -19,7 +20,7 @@ import io.macula.gossip.test.GossipTestNetwork;
 import io.macula.gossip.test.GossipTestNode;
 import io.macula.gossip.testing.Garbage;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -45,16 +46,15 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ChildContextContractTests {
 
+	private static final String[] FEATURES = { "macula.gossip.cache.names=prices",
+			"macula.gossip.cache.direct-evictions=true", "macula.gossip.leader.enabled=true",
+			"macula.gossip.phoenix.pubsub=Shop.PubSub", "spring.cloud.discovery.enabled=true" };
+
 	private final Cluster cluster = Cluster.inMemory();
 
 	private final Garbage garbage = new Garbage();
 
 	private ConfigurableApplicationContext parent;
-
-	@BeforeEach
-	void startParent() {
-		this.parent = this.cluster.start(Node.class, this.cluster::control);
-	}
 
 	@AfterEach
 	void close() {
@@ -64,15 +64,26 @@ class ChildContextContractTests {
 	@ParameterizedTest
 	@EnumSource
 	void closedChildShouldBeReleased(Child child) {
+		this.parent = this.cluster.start(Node.class, this.cluster::control);
 		runChild(child, (context) -> {
 		});
 		assertOthersGetEvents(child);
 		this.garbage.assertCollected();
 	}
 
+	@Test
+	void childThatSharesItsParentsFeaturesShouldBeReleased() {
+		this.parent = this.cluster.start(ParentWithEverything.class, this.cluster::control, FEATURES);
+		runChild(Child.EVERYTHING, (context) -> {
+		});
+		assertOthersGetEvents(Child.EVERYTHING);
+		this.garbage.assertCollected();
+	}
+
 	@ParameterizedTest
 	@EnumSource(names = { "LISTENERS", "DISCOVERY" })
 	void childWhoseListenerFailsAsItClosesShouldBeReleased(Child child) {
+		this.parent = this.cluster.start(Node.class, this.cluster::control);
 		runChild(child, (context) -> context.addApplicationListener(new FailingListener()));
 		assertOthersGetEvents(child);
 		this.garbage.assertCollected();
@@ -109,8 +120,7 @@ class ChildContextContractTests {
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(child.source, Listeners.class)
 			.initializers((created) -> created.setParent(this.parent), initializer::accept)
 			.registerShutdownHook(false)
-			.run("--macula.gossip.cache.names=prices", "--macula.gossip.leader.enabled=true",
-					"--macula.gossip.phoenix.pubsub=Shop.PubSub", "--spring.cloud.discovery.enabled=true");
+			.run(Stream.of(FEATURES).map("--"::concat).toArray(String[]::new));
 		assertThat(context.getBeansOfType(GossipClusterService.class)).as("the child's own services").isEmpty();
 		return context;
 	}
@@ -197,6 +207,15 @@ class ChildContextContractTests {
 	@EnableAutoConfiguration
 	@EnableCaching
 	static class Everything {
+
+	}
+
+	static class ParentWithEverything extends Everything {
+
+		@Bean
+		Listeners parentListeners() {
+			return new Listeners();
+		}
 
 	}
 
