@@ -15,6 +15,12 @@ import io.macula.gossip.etf.Term;
 public interface DistributionListener {
 
 	/**
+	 * The reason for a JVM node's link that was closed or reset, without a further cause.
+	 * Only a leave message tells a stop from a crash.
+	 */
+	String CONNECTION_ENDED = "the connection ended";
+
+	/**
 	 * Called when a link is established and both nodes have proven the cookie. A changed
 	 * incarnation means that the other node has restarted.
 	 * @param link the link
@@ -34,7 +40,7 @@ public interface DistributionListener {
 	/**
 	 * Called when a link has closed.
 	 * @param node the other node
-	 * @param reason a human-readable reason
+	 * @param reason a human-readable reason, such as {@link #CONNECTION_ENDED}
 	 */
 	void linkDown(NodeName node, String reason);
 

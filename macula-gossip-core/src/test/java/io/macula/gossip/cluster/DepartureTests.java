@@ -85,7 +85,9 @@ class DepartureTests {
 				b.signal(graceful ? "TERM" : "KILL");
 				assertThat(events.take()).as("down event after the peer process was terminated in iteration %d", i)
 					.returns(NodeDownReason.LINK_CLOSED, NodeDownEvent::getReason)
-					.returns(graceful, NodeDownEvent::isGraceful);
+					.returns(graceful, NodeDownEvent::isGraceful)
+					.returns(graceful ? "it was stopped normally" : "it has crashed or lost its connection",
+							(event) -> event.getNode().lastError());
 			}
 		}
 	}

@@ -14,11 +14,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
+import javax.net.ssl.SSLException;
+
 import io.macula.gossip.MessageTooLargeException;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.DistributionLimits;
+import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.distribution.DistributionSettings;
 import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.frame.FrameWriter;
@@ -354,7 +357,8 @@ public final class Link {
 			this.incoming.skipRest();
 		}
 		catch (EOFException ex) {
-			close("the other node closed the connection");
+			close(this.peer.sendsMetadata() ? DistributionListener.CONNECTION_ENDED
+					: "the other node closed the connection");
 		}
 		catch (SocketTimeoutException ex) {
 			abort("nothing was received for %d ms".formatted(this.tickTime.toMillis()));
@@ -367,7 +371,7 @@ public final class Link {
 			close("the link's thread was interrupted");
 		}
 		catch (IOException ex) {
-			close("the connection failed: " + LogText.messageOf(ex));
+			close(describe(ex));
 		}
 		catch (RuntimeException | Error ex) {
 			failed("failed to process a received message", ex);
@@ -460,7 +464,7 @@ public final class Link {
 		}
 		catch (IOException ex) {
 			awaitReader(readerTimeout);
-			close("the connection failed: " + LogText.messageOf(ex));
+			close(describe(ex));
 		}
 		catch (RuntimeException | Error ex) {
 			failed("failed to write a message", ex);
@@ -480,6 +484,19 @@ public final class Link {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
+	}
+
+	/**
+	 * Which socket error a lost connection causes depends on the thread that notices it
+	 * first, so only a failure of TLS itself is worth naming.
+	 */
+	private String describe(IOException failure) {
+		Throwable cause = failure;
+		while (cause instanceof SSLException && cause.getCause() instanceof IOException inner) {
+			cause = inner;
+		}
+		return (this.peer.sendsMetadata() && !(cause instanceof SSLException)) ? DistributionListener.CONNECTION_ENDED
+				: "the connection failed: " + LogText.messageOf(failure);
 	}
 
 	private void failed(String what, Throwable failure) {

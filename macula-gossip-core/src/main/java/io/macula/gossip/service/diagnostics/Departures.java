@@ -23,6 +23,11 @@ public final class Departures {
 	 */
 	public static final String LEFT = "it was stopped normally";
 
+	/**
+	 * The cause reported for a JVM node's link that ends without a leave message.
+	 */
+	public static final String LOST = "it has crashed or lost its connection";
+
 	private static final int MAX_REMEMBERED = 1024;
 
 	/**

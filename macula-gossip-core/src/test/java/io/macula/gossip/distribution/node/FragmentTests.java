@@ -168,7 +168,7 @@ class FragmentTests {
 			output.writeInt((header.length > 0) ? header.length + Fragments.BYTES : -1);
 			output.write(header);
 			link.close();
-			assertThat(this.node.next()).startsWith("down x@127.0.0.1: the other node closed the connection");
+			assertThat(this.node.next()).startsWith("down x@127.0.0.1: the connection ended");
 		}
 		assertThat(this.node.node().droppedMessages()).isZero();
 	}
