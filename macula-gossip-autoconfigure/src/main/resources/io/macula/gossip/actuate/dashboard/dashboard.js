@@ -133,7 +133,7 @@ function renderMissing(cluster) {
 }
 
 function render() {
-	show(byId('cluster'), clusters.map((each) => each.name), (name) => new Option(name, name));
+	show(byId('cluster'), clusters.map((each) => each.name), (name) => new Option(name, name, false, name === 'default'));
 	byId('cluster').hidden = clusters.length < 2;
 	const cluster = clusters.find((each) => each.name === byId('cluster').value);
 	if (cluster) {

@@ -1,10 +1,15 @@
 package io.macula.gossip.sampletests;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
+import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.sample.SampleApplication;
+import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.test.GossipTestNetwork;
 import io.macula.gossip.testing.Chromium;
+import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Requires;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,6 +22,7 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -69,6 +75,19 @@ class DashboardTests {
 		assertThat(this.browser.errors()).isEmpty();
 		page.close();
 		this.browser.await("#status[data-state=away]");
+	}
+
+	@Test
+	void withASecondClusterShouldOpenOnTheDefaultOne() {
+		List<String> arguments = new ArrayList<>(this.nodes.arguments("page@127.0.0.1"));
+		arguments.add("--server.port=0");
+		try (ConfigurableApplicationContext page = new SpringApplicationBuilder(SampleApplication.class, Audit.class)
+			.run(arguments.toArray(String[]::new))) {
+			open(page);
+			awaitText("#self", "page@127.0.0.1");
+			assertThat(this.browser.eval("[...document.getElementById('cluster').options].map((each) => each.value)"))
+				.isEqualTo(List.of("audit", "default"));
+		}
 	}
 
 	@Test
@@ -147,6 +166,15 @@ class DashboardTests {
 
 	private static String row(String name) {
 		return "#instances tr[data-node='" + name + "']";
+	}
+
+	static class Audit {
+
+		@Bean(defaultCandidate = false)
+		GossipClusterService audit(GossipClusterBuilder builder) {
+			return builder.cluster("audit").port(Loopback.freePort()).nodeName("audit@127.0.0.1").build();
+		}
+
 	}
 
 }
