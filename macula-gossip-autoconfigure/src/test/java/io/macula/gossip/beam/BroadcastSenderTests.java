@@ -62,6 +62,17 @@ class BroadcastSenderTests {
 	}
 
 	@Test
+	void whenGroupsArriveAfterJoiningHasEndedShouldSendTheHeldBroadcast() {
+		given(this.scope.otherNodes()).willReturn(List.of(NODE));
+		given(this.cluster.isJoining()).willReturn(false);
+		this.sender.update();
+		given(this.scope.hasReportedGroups(NODE)).willReturn(true);
+		given(this.scope.groupsOf(NODE)).willReturn(Set.of(GROUP));
+		this.sender.update();
+		then(this.messenger).should().send(NODE, GROUP, HELD);
+	}
+
+	@Test
 	void whenTheNodeStopsWhileItAwaitsAReportShouldHoldNothing() {
 		given(this.scope.otherNodes()).willReturn(List.of(NODE));
 		given(this.cluster.isJoining()).willReturn(false);

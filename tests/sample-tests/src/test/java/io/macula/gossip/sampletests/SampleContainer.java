@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import com.github.dockerjava.api.command.InspectContainerResponse;
 import com.jayway.jsonpath.JsonPath;
 import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.containers.Network;
 import org.testcontainers.containers.output.OutputFrame;
 import org.testcontainers.containers.wait.strategy.Wait;
 
@@ -35,9 +36,13 @@ public final class SampleContainer extends GenericContainer<SampleContainer> {
 	private volatile int watchedFrom;
 
 	public SampleContainer(BridgeNetwork network, BridgeNetwork... furtherNetworks) {
+		this(network.network(), furtherNetworks);
+	}
+
+	public SampleContainer(Network network, BridgeNetwork... furtherNetworks) {
 		super(Docker.image());
 		this.furtherNetworks = List.of(furtherNetworks);
-		withNetwork(network.network());
+		withNetwork(network);
 		withEnv("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx96m");
 		withEnv("SPRING_CLOUD_INETUTILS_IGNOREDINTERFACES", ".*");
 		// Use loopback as the upstream DNS server, so that no DNS query leaves the

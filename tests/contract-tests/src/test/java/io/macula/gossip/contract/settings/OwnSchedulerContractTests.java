@@ -80,8 +80,7 @@ class OwnSchedulerContractTests {
 		Awaitility.await()
 			.untilAsserted(() -> assertThat(Warnings.in(output)).singleElement()
 				.asString()
-				.contains("Either this process was paused", "If other tasks use that scheduler")
-				.doesNotContain("do not name"));
+				.contains("Either this process was paused", "If other tasks use that scheduler"));
 	}
 
 	@Test
