@@ -132,6 +132,9 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * Return whether a node has been discovered that is not up yet. Nodes that have gone
 	 * down, have stopped announcing themselves or belong to another environment do not
 	 * count.
+	 * <p>
+	 * As with {@link #isJoining()}, ask this first, and read the nodes second. Otherwise
+	 * a node that links between the two calls is missing from both answers.
 	 * @return whether more nodes may come up soon
 	 */
 	default boolean isConnecting() {

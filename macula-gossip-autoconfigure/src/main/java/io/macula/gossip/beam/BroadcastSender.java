@@ -44,6 +44,10 @@ final class BroadcastSender {
 	/** The nodes that have linked while messages were held, until joining ended. */
 	private final Map<NodeName, Long> foundAt = new HashMap<>();
 
+	/**
+	 * Whether joining has ended since messages were first held. A node that links later
+	 * is not waited for.
+	 */
 	private boolean joined;
 
 	private boolean servedElixir;
@@ -64,7 +68,9 @@ final class BroadcastSender {
 	 */
 	List<NodeName> send(Term message) {
 		synchronized (this) {
-			if (isFindingMembers()) {
+			boolean starting = isStarting();
+			noteFoundNodes(starting);
+			if (isFindingMembers(starting)) {
 				List<NodeName> queued = sendTo(catchUp(), message);
 				hold(message);
 				return queued;
@@ -101,7 +107,9 @@ final class BroadcastSender {
 	 */
 	synchronized void update() {
 		if (isHolding()) {
-			boolean finding = isFindingMembers();
+			boolean starting = isStarting();
+			noteFoundNodes(starting);
+			boolean finding = isFindingMembers(starting);
 			catchUp();
 			if (!finding) {
 				release();
@@ -109,13 +117,23 @@ final class BroadcastSender {
 		}
 	}
 
-	private boolean isFindingMembers() {
-		boolean starting = new JoinProgress(this.cluster).isStarting();
+	private boolean isStarting() {
+		return new JoinProgress(this.cluster).isStarting();
+	}
+
+	/**
+	 * Note when each node has linked, for the last time once joining has ended.
+	 * @param starting the answer from before the nodes are read
+	 */
+	private void noteFoundNodes(boolean starting) {
 		if (isHolding() && !this.joined) {
 			long now = System.nanoTime();
 			this.scope.otherNodes().forEach((node) -> this.foundAt.putIfAbsent(node, now));
 			this.joined = !starting;
 		}
+	}
+
+	private boolean isFindingMembers(boolean starting) {
 		return starting || (isHolding() && awaitsGroups());
 	}
 

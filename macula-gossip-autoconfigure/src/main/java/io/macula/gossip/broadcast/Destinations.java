@@ -58,6 +58,8 @@ final class Destinations {
 	 */
 	synchronized List<Outbox> offer(PackedItem item, Audience audience, Receipt receipt, Joining.Hold hold) {
 		boolean holdsReceipt = hold == Joining.Hold.ITEM_AND_RECEIPT;
+		// Before update(), or a node that links in between is neither connecting nor
+		// listed
 		boolean connecting = holdsReceipt && this.cluster.isConnecting();
 		update();
 		if (hold != Joining.Hold.NO
@@ -90,6 +92,7 @@ final class Destinations {
 	}
 
 	synchronized List<Receipt> takeReceipts(boolean onlyOfFoundAudiences) {
+		// Before update(), as in offer()
 		boolean connecting = onlyOfFoundAudiences && this.cluster.isConnecting();
 		update();
 		return this.held.takeReceipts((audience) -> !onlyOfFoundAudiences || (!connecting && isConnected(audience)));

@@ -69,6 +69,7 @@ final class Joining {
 	 * Serve the nodes that have connected, and return whether joining is over.
 	 */
 	private boolean catchUp() {
+		// Ask once, and before the nodes are read: the link that ends joining may be new
 		Hold hold = hold();
 		List<Receipt> receipts = this.destinations.takeReceipts(hold != Hold.ITEM);
 		this.destinations.connected().forEach(Outbox::send);

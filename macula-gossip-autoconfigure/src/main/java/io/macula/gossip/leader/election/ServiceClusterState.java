@@ -10,7 +10,8 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.support.ServiceInternals;
 
 /**
- * Reads the {@link ClusterState} from a service. Thread-safe.
+ * Reads the {@link ClusterState} from a service. It asks {@code isRunning()} first,
+ * because an application's own service may fail a query while it is stopped. Thread-safe.
  *
  * @param service the service
  * @param requestStep makes the election decide soon

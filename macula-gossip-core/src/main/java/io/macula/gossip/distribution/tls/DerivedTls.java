@@ -39,7 +39,7 @@ final class DerivedTls {
 	}
 
 	SSLSocket dial(Socket tcpSocket, Cookie cookie) throws IOException {
-		// Without a host no session is kept, so each link authenticates anew
+		// The JDK uses the socket's address as the host, so a dial can resume a session
 		SSLSocket socket = (SSLSocket) this.sockets.createSocket(tcpSocket, null, -1, true);
 		SSLParameters parameters = socket.getSSLParameters();
 		parameters.setServerNames(List.of(new SNIHostName(DerivedIdentity.nameOf(cookie))));
