@@ -141,8 +141,8 @@ final class DashboardData {
 			problems.add("This node is not running.");
 		}
 		if (status.open()) {
-			problems
-				.add("The cluster is open: any host on the network can join. Set macula.gossip.secret on every node.");
+			problems.add(
+					"The cluster is open: any host on the network can join. Set macula.gossip.secret on every node, and do not accept the cookie 'macula'.");
 		}
 		status.peers()
 			.stream()

@@ -78,7 +78,7 @@ final class BatchHandler implements InlineMessageHandler {
 		NodeName sender = message.node();
 		if (!this.trust.includes(sender)) {
 			this.statistics.discarded(Statistics.Result.REFUSED, sender.value(),
-					"Refusing the %s of %s, because the cluster is open and the node is not on this machine. Set macula.gossip.secret on every node."
+					"Refusing the %s of %s, because the cluster is open and the node is not on this machine. Close the cluster as the warning at start-up says."
 						.formatted(this.channel.label(), sender));
 			return null;
 		}

@@ -106,7 +106,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 		// No other host reaches a test's network, which needs no challenge
 		OpenHandlers openHandlers = new OpenHandlers(settings.cluster(),
 				settings.open() && !settings.trustOpenCluster() && settings.transport().requiresChallenge(),
-				this.logger);
+				settings.howToClose(), this.logger);
 		this.messenger = new Messenger(settings.cluster(), settings.collaborators().codec(),
 				settings.callbacks().observer(),
 				settings.membership().limits().suspectAfter().plus(settings.membership().limits().probeTimeout()),

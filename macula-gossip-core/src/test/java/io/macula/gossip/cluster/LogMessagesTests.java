@@ -3,10 +3,13 @@ package io.macula.gossip.cluster;
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.fixture.TestCluster;
+import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -42,6 +45,17 @@ class LogMessagesTests {
 			.allMatch((line) -> line.contains("This node serves EPMD, Erlang's port mapper"));
 	}
 
+	@ParameterizedTest
+	@EnumSource
+	void firstLineShouldNameThePortsInUse(ConnectionMode mode, CapturedOutput output) {
+		int port = Loopback.freePort();
+		this.cluster
+			.node("a@127.0.0.1", (builder) -> builder.connectionMode(mode).links((links) -> links.setPort(port)))
+			.start();
+		assertThat(output.getOut()).containsPattern("joined as .* UDP 230.1.1.251:%d every \\d+ ms%s\\. "
+			.formatted(this.cluster.port(), (mode == ConnectionMode.DISTRIBUTION) ? ", TCP " + port : ""));
+	}
+
 	@Test
 	void bothNodesShouldLogAWarningWhenOnlyOneNodeHasASecret(CapturedOutput output) {
 		GossipClusterService closed = node("a", "hush");
@@ -49,9 +63,10 @@ class LogMessagesTests {
 		closed.start();
 		open.start();
 		Awaitility.await().untilAsserted(() -> {
-			assertThat(output.getOut()).containsPattern("WARN.*Cannot link with a@127.0.0.1.*has no secret");
+			assertThat(output.getOut())
+				.containsPattern("WARN.*Cluster 'default': Cannot link with a@127.0.0.1.*has no secret");
 			assertThat(open.explain(closed.getNodeName())).asString().contains("macula.gossip.secret");
-			assertThat(output.getOut()).containsPattern("WARN.*Refused.*macula.gossip.secret there");
+			assertThat(output.getOut()).containsPattern("WARN.*Cluster 'default': Refused.*macula.gossip.secret there");
 		});
 		assertThat(output.getOut()).doesNotContain("cookies differ");
 	}

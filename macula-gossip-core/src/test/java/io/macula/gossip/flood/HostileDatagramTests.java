@@ -73,9 +73,9 @@ class HostileDatagramTests {
 			assertThat(output.toString().lines().filter((line) -> line.contains("GossipClusterService")))
 				.as("lines that three nodes logged in %d s", seconds)
 				.hasSizeBetween(4, (int) (3 * 2 * (seconds + 2)));
-			for (String kind : List.of("Refused a datagram", "Cluster 'default'")) {
-				assertThat(output.toString().lines().filter((line) -> line.contains(kind)))
-					.as("lines containing '%s' that three nodes logged in %d s", kind, seconds)
+			for (String kind : List.of("Refused a datagram", "Cluster 'default'(?!: Refused)")) {
+				assertThat(output.toString().lines().filter((line) -> line.matches(".*" + kind + ".*")))
+					.as("lines matching '%s' that three nodes logged in %d s", kind, seconds)
 					.hasSizeLessThanOrEqualTo((int) (3 * (seconds + 2)));
 			}
 		}

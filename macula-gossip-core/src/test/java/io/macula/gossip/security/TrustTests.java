@@ -42,6 +42,19 @@ class TrustTests {
 	}
 
 	@Test
+	void whenClusterAcceptsThePublicCookieShouldNotAdviseASecret() {
+		try (HostLan lan = new HostLan(2)) {
+			JvmPeer local = lan.start(1, "cookie=", "secret=a long random text", "accepted-cookie=macula");
+			JvmPeer remote = lan.start(2, "cookie=", "secret=a long random text");
+			awaitUp(1, local, remote);
+			assertThat(trusted(local)).containsExactly(local.name());
+			assertThat(local.log()).filteredOn((line) -> line.contains("because the cluster is open"))
+				.anyMatch((line) -> line.contains("ignoring " + remote.name()))
+				.allMatch((line) -> line.contains("cookie 'macula'") && !line.contains("macula.gossip.secret"));
+		}
+	}
+
+	@Test
 	void whenClusterHasASecretShouldTrustNodesOnOtherMachines() {
 		try (HostLan lan = new HostLan(2)) {
 			JvmPeer first = lan.start(1, "cookie=", "secret=a long random text");

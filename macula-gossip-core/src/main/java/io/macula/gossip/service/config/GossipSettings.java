@@ -60,6 +60,15 @@ public record GossipSettings(String cluster, boolean autoStartup, @Nullable Node
 	}
 
 	/**
+	 * Return what closes a cluster that is {@link #open()}, as the start of a sentence.
+	 */
+	public String howToClose() {
+		return (this.cookies != null && this.cookies.acceptsWellKnownCookie())
+				? "Stop accepting the cookie 'macula', as the warning at start-up says"
+				: "Set macula.gossip.secret on every node";
+	}
+
+	/**
 	 * Return whether this node is healthy without an EPMD. JVM nodes must link without
 	 * one. Also, the user must have chosen to serve none, or have set nothing for BEAM
 	 * nodes.

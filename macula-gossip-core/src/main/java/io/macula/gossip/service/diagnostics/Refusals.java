@@ -41,6 +41,8 @@ public final class Refusals {
 		}
 	}
 
+	private final String cluster;
+
 	private final RateLimitedLog warnings;
 
 	private final WallClock wallClock;
@@ -51,7 +53,8 @@ public final class Refusals {
 
 	private final AtomicReference<@Nullable String> notice = new AtomicReference<>();
 
-	public Refusals(RateLimitedLog warnings, WallClock wallClock) {
+	public Refusals(String cluster, RateLimitedLog warnings, WallClock wallClock) {
+		this.cluster = cluster;
 		this.warnings = warnings;
 		this.wallClock = wallClock;
 	}
@@ -67,7 +70,8 @@ public final class Refusals {
 		InetAddress source = from.getAddress();
 		String explanation = (cause != null) ? cause.explanation() : description.explanation();
 		long count = count(result, source, explanation);
-		Supplier<String> line = () -> "Refused a datagram from %s: %s".formatted(source.getHostAddress(), explanation);
+		Supplier<String> line = () -> "Cluster '%s': Refused a datagram from %s: %s".formatted(this.cluster,
+				source.getHostAddress(), explanation);
 		RateLimitedLog.Kind kind = description.kind();
 		if (kind != null) {
 			this.warnings.defer((cause != null) ? cause.kind() : kind, line);

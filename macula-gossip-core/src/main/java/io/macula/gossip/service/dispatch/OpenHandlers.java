@@ -23,6 +23,8 @@ public final class OpenHandlers {
 
 	private final boolean exposed;
 
+	private final String howToClose;
+
 	private final Log logger;
 
 	private final Set<String> names = new TreeSet<>();
@@ -34,8 +36,10 @@ public final class OpenHandlers {
 	/**
 	 * Create an instance.
 	 * @param exposed whether hosts that are not trusted can link
+	 * @param howToClose the advice for that case
 	 */
-	public OpenHandlers(String cluster, boolean exposed, Log logger) {
+	public OpenHandlers(String cluster, boolean exposed, String howToClose, Log logger) {
+		this.howToClose = howToClose;
 		this.cluster = cluster;
 		this.exposed = exposed;
 		this.logger = logger;
@@ -71,9 +75,9 @@ public final class OpenHandlers {
 	}
 
 	private String describe(Collection<String> names) {
-		return "Cluster '%s': any host on this network can call the handlers %s%s, because the cluster is open. Set macula.gossip.secret on every node, or set macula.gossip.trust-open-cluster=true if you trust the whole network."
+		return "Cluster '%s': any host on this network can call the handlers %s%s, because the cluster is open. %s, or set macula.gossip.trust-open-cluster=true if you trust the whole network."
 			.formatted(this.cluster, names.stream().limit(MAX_NAMES).toList(),
-					(names.size() > MAX_NAMES) ? " and others" : "");
+					(names.size() > MAX_NAMES) ? " and others" : "", this.howToClose);
 	}
 
 }

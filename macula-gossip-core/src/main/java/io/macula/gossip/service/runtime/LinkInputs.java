@@ -88,7 +88,8 @@ final class LinkInputs implements DistributionListener {
 			this.session.loop().input((membership, now) -> membership.linkLeft(node, Departures.LEFT, now));
 		}
 		else {
-			this.session.loop().input((membership, now) -> membership.linkDown(node, reason, now));
+			String cause = reason.equals(CONNECTION_ENDED) ? Departures.LOST : reason;
+			this.session.loop().input((membership, now) -> membership.linkDown(node, cause, now));
 		}
 	}
 
@@ -126,7 +127,10 @@ final class LinkInputs implements DistributionListener {
 	}
 
 	private void warn(NodeName node, String problem, String reason) {
-		this.state.reporting().warnings().warn(RateLimitedLog.Kind.LINK, () -> problem + ": " + reason);
+		this.state.reporting()
+			.warnings()
+			.warn(RateLimitedLog.Kind.LINK,
+					() -> "Cluster '%s': %s: %s".formatted(this.state.settings().cluster(), problem, reason));
 		// Any host can claim a name, and only the member table is bounded
 		if (this.session.loop().view().member(node) != null) {
 			this.session.links().warned(node, reason);

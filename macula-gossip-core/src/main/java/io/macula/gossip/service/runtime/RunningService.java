@@ -417,11 +417,22 @@ public final class RunningService {
 		}
 		List<String> peers = this.settings.callbacks().peerSources().stream().map(RunningService::describe).toList();
 		this.reporting.logger()
-			.info("Cluster '%s': joined as %s on %s. Announcing to %s port %d%s every %d ms. %s".formatted(
-					this.settings.cluster(), this.name.get(), describeInterfaces(),
-					this.settings.group().getAddress().getHostAddress(), this.settings.group().getPort(),
-					peers.isEmpty() ? "" : " and to " + String.join(", ", peers), this.settings.interval().toMillis(),
-					describeAdmission()));
+			.info("Cluster '%s': joined as %s on %s. UDP %s%s every %d ms%s. %s".formatted(this.settings.cluster(),
+					this.name.get(), describeInterfaces(), describeGroup(),
+					peers.isEmpty() ? "" : " and " + String.join(", ", peers), this.settings.interval().toMillis(),
+					describeLinkPort(), describeAdmission()));
+	}
+
+	private String describeGroup() {
+		InetSocketAddress group = this.settings.group();
+		String host = group.getAddress().getHostAddress();
+		return ((group.getAddress() instanceof Inet4Address) ? host : "[" + host + "]") + ":" + group.getPort();
+	}
+
+	private String describeLinkPort() {
+		GossipSession current = this.session;
+		int port = (current != null) ? current.links().port() : 0;
+		return (port != 0) ? ", TCP " + port : "";
 	}
 
 	private void warnIfOpen() {

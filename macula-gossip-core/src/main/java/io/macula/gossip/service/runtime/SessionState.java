@@ -33,7 +33,7 @@ record SessionState(GossipSettings settings, Reporting reporting, WallClock wall
 	static SessionState create(GossipSettings settings, NodeName self, Reporting reporting, LocalState local,
 			long now) {
 		WallClock wallClock = new WallClock(settings.collaborators().clock(), settings.transport()::nanoTime);
-		Refusals refusals = new Refusals(reporting.warnings(), wallClock);
+		Refusals refusals = new Refusals(settings.cluster(), reporting.warnings(), wallClock);
 		TrustedNodes trusted = new TrustedNodes(settings, self, local, reporting.logger());
 		return new SessionState(settings, reporting, wallClock, trusted, new Departures(wallClock), new Incarnations(),
 				refusals, new Diagnosis(settings, refusals, now), new MulticastOutage(settings, trusted::isLocal));

@@ -260,8 +260,9 @@ final class TrustedNodes {
 		if (this.warnings < WARNINGS_PER_MINUTE && this.warned.add(node.name())) {
 			this.warnings++;
 			this.logger.warn(
-					"Cluster '%s': ignoring %s at %s for service discovery, cluster events and leadership, because the cluster is open and the node is on another machine. Set macula.gossip.secret on every node, or set macula.gossip.trust-open-cluster=true if you trust the whole network."
-						.formatted(this.settings.cluster(), node.name(), node.address().getHostAddress()));
+					"Cluster '%s': ignoring %s at %s for service discovery, cluster events and leadership, because the cluster is open and the node is on another machine. %s, or set macula.gossip.trust-open-cluster=true if you trust the whole network."
+						.formatted(this.settings.cluster(), node.name(), node.address().getHostAddress(),
+								this.settings.howToClose()));
 		}
 	}
 

@@ -147,8 +147,8 @@ class DiagnosisTests {
 
 	private static Diagnosis create(boolean expectsLoopback) {
 		WallClock wallClock = new WallClock(Clock.systemUTC(), System::nanoTime);
-		Refusals refusals = new Refusals(new RateLimitedLog(LogFactory.getLog(DiagnosisTests.class), System::nanoTime),
-				wallClock);
+		Refusals refusals = new Refusals("default",
+				new RateLimitedLog(LogFactory.getLog(DiagnosisTests.class), System::nanoTime), wallClock);
 		GossipSettings settings = TestSettings.of("230.1.1.251", null,
 				expectsLoopback ? List.of() : List.of(new FixedPeers(List.of("10.0.0.9"))));
 		Diagnosis diagnosis = new Diagnosis(settings, refusals, 0);

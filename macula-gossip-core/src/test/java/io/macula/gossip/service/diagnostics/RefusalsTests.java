@@ -27,7 +27,8 @@ class RefusalsTests {
 
 	private final RateLimitedLog warnings = new RateLimitedLog(this.log, System::nanoTime);
 
-	private final Refusals refusals = new Refusals(this.warnings, new WallClock(Clock.systemUTC(), System::nanoTime));
+	private final Refusals refusals = new Refusals("default", this.warnings,
+			new WallClock(Clock.systemUTC(), System::nanoTime));
 
 	@Test
 	void refusalsShouldBeCountedByHostAndReason() {
@@ -56,7 +57,7 @@ class RefusalsTests {
 		assertThat(this.refusals.list()).hasSize(1);
 		String explanation = this.refusals.list().get(0).explanation();
 		assertThat(explanation).containsPattern(facts);
-		then(this.log).should().warn("Refused a datagram from 10.0.0.1: " + explanation);
+		then(this.log).should().warn("Cluster 'default': Refused a datagram from 10.0.0.1: " + explanation);
 	}
 
 	@Test

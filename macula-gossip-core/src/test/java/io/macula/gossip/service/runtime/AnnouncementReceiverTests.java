@@ -63,7 +63,7 @@ class AnnouncementReceiverTests {
 			}, () -> {
 			});
 
-	private final Refusals refusals = new Refusals(this.reporting.warnings(),
+	private final Refusals refusals = new Refusals("default", this.reporting.warnings(),
 			new WallClock(Clock.systemUTC(), System::nanoTime));
 
 	private final Diagnosis diagnosis = new Diagnosis(this.settings, this.refusals, System.nanoTime());
