@@ -25,6 +25,7 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.support.NoOpCache;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -180,6 +181,16 @@ public final class LocalCaches {
 		return this.names.lists("*") ? this.managed.emptyManagers() : List.of();
 	}
 
+	/**
+	 * A cache that stores nothing is no reason to check its manager, whose other caches
+	 * may be shared.
+	 */
+	private void cacheCovered(String manager, Cache cache) {
+		if (!(cache.getNativeCache() instanceof NoOpCache)) {
+			managerCovered(manager);
+		}
+	}
+
 	private void managerCovered(String manager) {
 		if (this.coveredManagers.add(manager)) {
 			this.managerListeners.forEach((listener) -> listener.accept(manager));
@@ -235,7 +246,7 @@ public final class LocalCaches {
 		if (isCovered(new Found(cache, manager))) {
 			this.used.addManaged(new StoreKey(cache), cache,
 					new UsedCaches.Use(manager, true, CacheStore.memoryOf(cache).hasLoader()), !keepAlive);
-			managerCovered(manager);
+			cacheCovered(manager, cache);
 		}
 	}
 
@@ -278,7 +289,7 @@ public final class LocalCaches {
 		this.managed.forEach(name, (cache, manager) -> {
 			all.putIfAbsent(new StoreKey(cache), new Found(cache, manager));
 			if (!this.coveredManagers.contains(manager) && this.names.whySkipped(cache) == null) {
-				managerCovered(manager);
+				cacheCovered(manager, cache);
 			}
 		});
 		this.used.forEach((cache, used) -> {

@@ -149,7 +149,7 @@ final class ManagedCaches {
 	 * Return whether a manager is known to keep the very objects that it returns.
 	 */
 	static boolean holdsItsCaches(CacheManager manager) {
-		return createsLocalCaches(manager) && isSprings(manager);
+		return (createsLocalCaches(manager) || manager instanceof NoOpCacheManager) && isSprings(manager);
 	}
 
 	private static boolean isSprings(CacheManager manager) {
@@ -158,7 +158,7 @@ final class ManagedCaches {
 	}
 
 	private static boolean createsLocalCaches(CacheManager manager) {
-		return manager instanceof ConcurrentMapCacheManager || manager instanceof NoOpCacheManager
+		return manager instanceof ConcurrentMapCacheManager
 				|| (CacheWrappers.CONTEXT_SUPPORT && manager instanceof CaffeineCacheManager);
 	}
 

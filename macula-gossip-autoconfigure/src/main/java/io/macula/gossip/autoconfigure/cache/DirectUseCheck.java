@@ -21,7 +21,6 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.jcache.JCacheCacheManager;
-import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
@@ -74,8 +73,7 @@ final class DirectUseCheck implements SmartInitializingSingleton {
 	}
 
 	private void checkUsers(String manager, BroadcastCaches caches) {
-		if (this.properties.getDirectEvictions() != null || managersAreWrapped()
-				|| this.beans.isTypeMatch(manager, NoOpCacheManager.class)) {
+		if (this.properties.getDirectEvictions() != null || managersAreWrapped()) {
 			return;
 		}
 		List<String> users = find((bean) -> !isInfrastructure(bean.type()) && bean.gets(manager, CacheManager.class));

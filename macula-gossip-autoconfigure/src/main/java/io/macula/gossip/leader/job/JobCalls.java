@@ -14,6 +14,7 @@ import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.reactive.ReactiveMethod;
+import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,8 @@ public final class JobCalls {
 
 	void declare(DeclaredJob job) {
 		this.jobs.declare(job);
-		if (job.schedules().stream().anyMatch((schedule) -> schedule.scheduler() != null)) {
+		if (!Standalone.isRequested(this.context.getEnvironment())
+				&& job.schedules().stream().anyMatch((schedule) -> schedule.scheduler() != null)) {
 			this.scheduling.get().zones().apply(job, this.jobs::declare);
 		}
 	}

@@ -21,6 +21,7 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.support.CompositeCacheManager;
 import org.springframework.cache.support.NoOpCacheManager;
+import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
@@ -93,6 +94,22 @@ class CachingOffContractTests {
 			sender.getBean(Prices.class).changeStock(BOOK);
 			sender.getBean(Prices.class).change(BOOK);
 		});
+		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void managerAroundOnlyNoOpCachesShouldCauseNoWarning(boolean composite, CapturedOutput output) {
+		CacheManager inner = new NoOpCacheManager();
+		ApplicationContext context = this.cluster.start(
+				Shop.class, (
+						beans) -> beans
+							.registerBean(CacheManager.class,
+									() -> composite ? new CompositeCacheManager(inner)
+											: new TransactionAwareCacheManagerProxy(inner)),
+				"macula.gossip.cache.names=*");
+		context.getBean(Prices.class).change(BOOK);
+		assertThat(Changes.sent(context)).isOne();
 		assertThat(Warnings.in(output)).isEmpty();
 	}
 
