@@ -105,7 +105,8 @@ class CertificateContractTests {
 			"-Djdk.tls.server.protocols=TLSv1.3, 'TLSv1.2,TLSv1.3', TLSv1.2 TLSv1.3" })
 	void nodeShouldAcceptTheProtocolsOfAServer(String option, String enabled, String accepted) throws Exception {
 		int port = Loopback.freePort();
-		List<String> command = ChildProcess.java(option, Node.class.getName());
+		List<String> command = ChildProcess.java(option, SpringApplication.class.getName(),
+				"--spring.main.sources=" + Node.class.getName());
 		command.addAll(arguments(bundle(keystore("node", null))));
 		command.addAll(arguments("macula.gossip.interfaces=127.0.0.1", "macula.gossip.ttl=0",
 				"macula.gossip.port=" + Loopback.freePort(), "macula.gossip.distribution.port=" + port,
@@ -114,7 +115,7 @@ class CertificateContractTests {
 			command.add("--spring.ssl.bundle.jks.links.options.enabled-protocols=" + enabled);
 		}
 		try (ChildProcess node = new ChildProcess(command)) {
-			node.awaitLine((line) -> line.contains("Started CertificateContractTests.Node"));
+			node.awaitLine((line) -> line.contains("Started SpringApplication"));
 			List<String> protocols = new ArrayList<>();
 			for (String protocol : List.of("TLSv1.2", "TLSv1.3")) {
 				if (accepts(port, protocol)) {
@@ -195,10 +196,6 @@ class CertificateContractTests {
 
 	@EnableAutoConfiguration
 	static class Node {
-
-		public static void main(String[] arguments) {
-			SpringApplication.run(Node.class, arguments);
-		}
 
 	}
 
