@@ -71,7 +71,7 @@ class GuideTests {
 			assertThat(JsonPath.<List<String>>read(get(web, "/actuator/gossip"), "$..members[*].name"))
 				.containsExactly("second@127.0.0.1");
 			second.terminate();
-			first.awaitLine((line) -> line.contains("second@127.0.0.1 left: LINK_CLOSED"));
+			first.awaitLine((line) -> line.contains("second@127.0.0.1 is down (it was stopped normally)"));
 		}
 	}
 
