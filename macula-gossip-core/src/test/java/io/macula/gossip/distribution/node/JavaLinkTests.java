@@ -60,7 +60,7 @@ class JavaLinkTests {
 				assertThat(link.remote().isLoopbackAddress()).isTrue();
 			});
 			b.close();
-			assertThat(a.nextAtOnce()).startsWith("down b@127.0.0.1: ").contains("other node closed");
+			assertThat(a.nextAtOnce()).isEqualTo("down b@127.0.0.1: the connection ended");
 			assertThat(b.nextAtOnce()).startsWith("down a@127.0.0.1: ").contains("this node left");
 			assertThat(a.node().links()).isEmpty();
 		}
@@ -206,7 +206,7 @@ class JavaLinkTests {
 			assertThat(Thread.getAllStackTraces().keySet()).extracting(Thread::getName)
 				.doesNotContain("gossip-link-a@127.0.0.1", "gossip-link-b@127.0.0.1");
 			b.close();
-			assertThat(a.next()).startsWith("down b@127.0.0.1: ").contains("other node closed");
+			assertThat(a.next()).isEqualTo("down b@127.0.0.1: the connection ended");
 		}
 	}
 
