@@ -15,6 +15,7 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.core.NativeDetector;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -88,11 +89,20 @@ public final class DirectEvictionPostProcessor extends AbstractAutoProxyCreator 
 			String target = ScopedProxyUtils.getTargetBeanName(manager);
 			boolean scoped = this.beans.containsBean(target);
 			if (scoped ? this.obstacles.containsKey(target) : !this.proxied.contains(manager)) {
-				this.evictions.notWrapped("the cache manager '%s'".formatted(manager), this.obstacles.getOrDefault(
-						scoped ? target : manager,
+				notWrapped(manager, this.obstacles.getOrDefault(scoped ? target : manager,
 						"it is a registered object, belongs to a parent context, or a BeanPostProcessor depends on it"));
 			}
 		});
+		// Such a manager is never reported as covered, but the others need its evictions
+		this.obstacles.forEach((manager, obstacle) -> {
+			if (this.beans.containsBean(manager) && this.beans.isTypeMatch(manager, NoOpCacheManager.class)) {
+				notWrapped(manager, obstacle);
+			}
+		});
+	}
+
+	private void notWrapped(String manager, String reason) {
+		this.evictions.notWrapped("the cache manager '%s'".formatted(manager), reason);
 	}
 
 }

@@ -113,6 +113,14 @@ class CachingOffContractTests {
 		assertThat(Warnings.in(output)).isEmpty();
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "prices", "*" })
+	void whenDirectEvictionsCannotBeSentShouldWarn(String names, CapturedOutput output) {
+		this.cluster.start(Shop.class, (beans) -> beans.registerBean(FinalManager.class, FinalManager::new),
+				"macula.gossip.cache.names=" + names, "macula.gossip.cache.direct-evictions=true");
+		assertThat(Warnings.in(output)).singleElement().asString().contains("cannot be wrapped", "final");
+	}
+
 	private ApplicationContext start(String names, Boolean direct, String caches) {
 		return this.cluster.start(Shop.class, this.cluster::control, "macula.gossip.cache.names=" + names, caches,
 				(direct != null) ? "macula.gossip.cache.direct-evictions=" + direct : "unused=true");
@@ -135,6 +143,10 @@ class CachingOffContractTests {
 	 * The receiver has to search its keys for such a one.
 	 */
 	record Sku(String name) {
+	}
+
+	static final class FinalManager extends NoOpCacheManager {
+
 	}
 
 	static class Prices {
