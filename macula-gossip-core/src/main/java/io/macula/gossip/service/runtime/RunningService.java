@@ -446,8 +446,8 @@ public final class RunningService {
 			this.reporting.logger()
 				.warn("Cluster '" + this.settings.cluster()
 						+ "' accepts the public cookie 'macula', so any host that reaches a node's port can join. "
-						+ "Remove it from macula.gossip.distribution.accepted-cookies once every node has the new key, "
-						+ "or set another macula.gossip.distribution.cookie");
+						+ "Remove it from macula.gossip.distribution.accepted-cookies once every node has the new key. "
+						+ "If it is this node's own cookie, set another macula.gossip.distribution.cookie");
 		}
 	}
 
