@@ -36,7 +36,7 @@ class ContainerMacvlanIntegrationTests {
 				SampleContainer second = sample(macvlan);
 				this.cluster.start(first, second);
 				this.cluster.await(() -> this.cluster.sees(first, second) && this.cluster.sees(second, first));
-				assertThat(first.problems()).isEmpty();
+				assertThat(this.cluster.all()).allMatch(SampleContainer::isUp);
 			}
 			finally {
 				this.cluster.close();
@@ -50,7 +50,7 @@ class ContainerMacvlanIntegrationTests {
 	private static GenericContainer<?> idleContainer(Network network) {
 		GenericContainer<?> container = new GenericContainer<>(Docker.image());
 		container.withNetwork(network);
-		container.withCreateContainerCmdModifier((command) -> command.withEntrypoint("sleep", "600"));
+		container.withCreateContainerCmdModifier((command) -> command.withEntrypoint("cat").withStdinOpen(true));
 		return container;
 	}
 
