@@ -5,7 +5,7 @@
 	<parent>
 		<groupId>io.macula</groupId>
 		<artifactId>macula-gossip-parent</artifactId>
-		<version>0.7.9</version>
+		<version>0.8.0</version>
 	</parent>
 
 	<artifactId>macula-gossip-autoconfigure</artifactId>
@@ -28,13 +28,6 @@
 		<dependency>
 			<groupId>io.macula</groupId>
 			<artifactId>macula-gossip-core</artifactId>
-		</dependency>
-		<!-- The Java module io.macula.gossip, which stands for the core and this jar -->
-		<dependency>
-			<groupId>io.macula</groupId>
-			<artifactId>macula-gossip-core</artifactId>
-			<version>${project.version}</version>
-			<classifier>jpms</classifier>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
@@ -312,6 +305,21 @@
 	</dependencies>
 
 	<build>
+		<resources>
+			<resource>
+				<directory>src/main/resources</directory>
+				<excludes>
+					<exclude>**/version.properties</exclude>
+				</excludes>
+			</resource>
+			<resource>
+				<directory>src/main/resources</directory>
+				<filtering>true</filtering>
+				<includes>
+					<include>**/version.properties</include>
+				</includes>
+			</resource>
+		</resources>
 		<plugins>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
@@ -482,6 +490,7 @@
 						<exclude>**/cache/CacheWrapper.java</exclude>
 						<exclude>**/cache/DirectEvictionPostProcessor.java</exclude>
 						<exclude>**/cache/CacheCoverage.java</exclude>
+						<exclude>**/cache/JCachePuts.java</exclude>
 						<exclude>**/cache/LocalCaches.java</exclude>
 						<exclude>**/cache/NotifyingCacheInterceptor.java</exclude>
 						<exclude>**/cache/StandaloneCaches.java</exclude>

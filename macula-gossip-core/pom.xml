@@ -5,7 +5,7 @@
 	<parent>
 		<groupId>io.macula</groupId>
 		<artifactId>macula-gossip-parent</artifactId>
-		<version>0.7.9</version>
+		<version>0.8.0</version>
 	</parent>
 
 	<artifactId>macula-gossip-core</artifactId>
@@ -124,26 +124,6 @@
 					</execution>
 				</executions>
 			</plugin>
-			<!-- Compiles the descriptor of the jpms jar; the compiler plugin takes only one Java module -->
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-antrun-plugin</artifactId>
-				<version>3.2.0</version>
-				<executions>
-					<execution>
-						<phase>prepare-package</phase>
-						<goals>
-							<goal>run</goal>
-						</goals>
-						<configuration>
-							<target>
-								<mkdir dir="${project.build.directory}/jpms"/>
-								<javac modulesourcepath="src/main/jpms" destdir="${project.build.directory}/jpms" release="${maven.compiler.release}" includeantruntime="false"/>
-							</target>
-						</configuration>
-					</execution>
-				</executions>
-			</plugin>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-jar-plugin</artifactId>
@@ -155,19 +135,6 @@
 								<manifestEntries>
 									<Automatic-Module-Name>io.macula.gossip.core</Automatic-Module-Name>
 								</manifestEntries>
-							</archive>
-						</configuration>
-					</execution>
-					<execution>
-						<id>jpms</id>
-						<goals>
-							<goal>jar</goal>
-						</goals>
-						<configuration>
-							<classifier>jpms</classifier>
-							<classesDirectory>${project.build.directory}/jpms/io.macula.gossip</classesDirectory>
-							<archive>
-								<addMavenDescriptor>false</addMavenDescriptor>
 							</archive>
 						</configuration>
 					</execution>

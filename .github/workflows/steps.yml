@@ -33,7 +33,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last one is the default. The earlier releases are built with 17.
+          # The last one is the default. The baseline is built with 17.
           java-version: |
             25
             17

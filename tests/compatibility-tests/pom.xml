@@ -5,7 +5,7 @@
 	<parent>
 		<groupId>io.macula</groupId>
 		<artifactId>tests</artifactId>
-		<version>0.7.9</version>
+		<version>0.8.0</version>
 	</parent>
 
 	<artifactId>compatibility-tests</artifactId>
@@ -56,6 +56,14 @@
 			<artifactId>spring-boot-starter-web</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>org.springframework</groupId>
+			<artifactId>spring-context-support</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>javax.cache</groupId>
+			<artifactId>cache-api</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.cloud</groupId>
 			<artifactId>spring-cloud-starter-loadbalancer</artifactId>
 			<scope>test</scope>
@@ -84,12 +92,6 @@
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-test</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>com.github.siom79.japicmp</groupId>
-			<artifactId>japicmp</artifactId>
-			<version>0.27.0</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -193,6 +195,33 @@
 									<groupId>org.bouncycastle</groupId>
 									<artifactId>bc-fips</artifactId>
 									<version>2.1.3</version>
+								</artifactItem>
+							</artifactItems>
+						</configuration>
+					</execution>
+					<!-- On the class path, a JCache provider would replace the other tests' caches -->
+					<execution>
+						<id>jcache</id>
+						<phase>process-test-resources</phase>
+						<goals>
+							<goal>copy</goal>
+						</goals>
+						<configuration>
+							<outputDirectory>${project.build.directory}/jcache</outputDirectory>
+							<stripVersion>true</stripVersion>
+							<artifactItems>
+								<artifactItem>
+									<groupId>org.springframework</groupId>
+									<artifactId>spring-context-support</artifactId>
+								</artifactItem>
+								<artifactItem>
+									<groupId>javax.cache</groupId>
+									<artifactId>cache-api</artifactId>
+								</artifactItem>
+								<artifactItem>
+									<groupId>org.ehcache</groupId>
+									<artifactId>ehcache</artifactId>
+									<classifier>jakarta</classifier>
 								</artifactItem>
 							</artifactItems>
 						</configuration>

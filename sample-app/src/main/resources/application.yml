@@ -16,6 +16,9 @@ macula:
     # Across machines, give every node the same secret: set the environment variable
     # MACULA_GOSSIP_SECRET. With this line, as in the profile "secured", the variable is required.
     # secret: ${MACULA_GOSSIP_SECRET}
+    # Without a secret, the cache, the leader and events work on one machine only. This
+    # line says that the sample's instances share one. Without it or a secret, start-up fails.
+    trust-open-cluster: false
     cache:
       names: prices
     leader:

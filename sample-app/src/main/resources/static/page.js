@@ -11,29 +11,43 @@ function show(id, lines) {
 async function request(path, options) {
 	const response = await fetch(`cluster/${path}`, { signal: AbortSignal.timeout(10_000), ...options });
 	if (!response.ok) {
-		throw new Error(`status ${response.status}`);
+		throw Object.assign(new Error(`status ${response.status}`), { status: response.status });
 	}
 	return response;
 }
 
+function describe(error) {
+	return error.status ? `this instance answers with ${error.message}` : 'this instance is not responding';
+}
+
 // Shows the lines for the resource cluster/<id> in the list <id>, every second
-async function poll(id, toLines) {
+async function poll(id, toLines, absent) {
 	try {
 		show(id, toLines(await (await request(id)).json()));
 	} catch (error) {
-		show(id, [`Data is not available (${error.message}). Retrying.`]);
+		show(id, [error.status === 404 && absent ? absent : `Data is not available: ${describe(error)}. Retrying.`]);
 	}
-	setTimeout(poll, 1000, id, toLines);
+	setTimeout(poll, 1000, id, toLines, absent);
 }
 
+// Posts once for a double click, and shows a failure for five seconds
 async function post(path, body, errorId) {
+	const failure = element(errorId);
+	if (failure.posting) {
+		return false;
+	}
+	failure.posting = true;
+	clearTimeout(failure.timer);
+	failure.textContent = '';
 	try {
 		await request(path, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) });
-		element(errorId).textContent = '';
 		return true;
 	} catch (error) {
-		element(errorId).textContent = `The request failed (${error.message}).`;
+		failure.textContent = `The request failed: ${describe(error)}.`;
+		failure.timer = setTimeout(() => failure.replaceChildren(), 5000);
 		return false;
+	} finally {
+		failure.posting = false;
 	}
 }
 
@@ -53,7 +67,7 @@ poll('price', ({ cents, loadedAt }) => [
 poll('job', ({ leader, runs }) => [
 	leader ? `The leader is ${leader}. Stop it, and another instance takes over.` : 'There is no leader yet.',
 	`This instance has run the job ${runs} ${runs === 1 ? 'time' : 'times'}.`,
-]);
+], 'The leader is turned off. Set macula.gossip.leader.enabled=true to elect one.');
 
 element('note').addEventListener('submit', async (event) => {
 	event.preventDefault();

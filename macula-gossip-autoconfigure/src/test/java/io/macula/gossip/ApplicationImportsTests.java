@@ -48,7 +48,6 @@ class ApplicationImportsTests {
 		.importPackages("io.macula.gossip")
 		.stream()
 		.filter((type) -> type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC))
-		.filter((type) -> !type.isAnnotatedWith(Deprecated.class))
 		.collect(Collectors.toMap(JavaClass::getSimpleName, JavaClass::getPackageName));
 
 	@Test

@@ -54,9 +54,7 @@ class DocumentedLinksTests {
 	void readmeShouldLinkToEveryPage() throws IOException {
 		String readme = Files.readString(PROJECT.resolve("README.md"));
 		try (Stream<Path> pages = Files.list(PROJECT.resolve("docs"))) {
-			assertThat(pages.filter((page) -> page.toString().endsWith(".md"))
-				// upgrading.md links this page
-				.filter((page) -> !page.endsWith("upgrading-snapshots.md")))
+			assertThat(pages.filter((page) -> page.toString().endsWith(".md")))
 				.allSatisfy((page) -> assertThat(readme).contains("](docs/" + page.getFileName() + ")"));
 		}
 	}

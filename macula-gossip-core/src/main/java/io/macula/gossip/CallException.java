@@ -95,8 +95,9 @@ public final class CallException extends Exception {
 		QUEUE_FULL(Side.HERE),
 
 		/**
-		 * There is no link to the node, or the link closed before the response arrived.
-		 * In the latter case, the request may have been processed.
+		 * There is no link to the node, the node is not trusted, or the link closed
+		 * before the response arrived. In the last case, the request may have been
+		 * processed.
 		 */
 		NODE_DOWN(Side.BETWEEN),
 
@@ -106,7 +107,8 @@ public final class CallException extends Exception {
 		TIMED_OUT(Side.BETWEEN),
 
 		/**
-		 * No process is registered under that name on the remote node.
+		 * No process is registered under that name on the remote node, or that node does
+		 * not trust this one.
 		 */
 		NO_PROCESS(Side.THERE),
 

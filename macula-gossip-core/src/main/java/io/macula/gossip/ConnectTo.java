@@ -6,6 +6,9 @@ package io.macula.gossip;
  * relayed. An attacker who induces a node to connect can therefore use that digest to
  * establish a link. Inbound connections must always prove the cookie first, regardless of
  * this policy.
+ * <p>
+ * Configured Erlang nodes, and those that they report, are dialled without a challenge.
+ * Whoever controls their addresses or DNS name can relay the digest.
  */
 public enum ConnectTo {
 

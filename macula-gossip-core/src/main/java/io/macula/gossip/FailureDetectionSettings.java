@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
  * Timeouts for failure detection. Values that are not set are derived from the
  * announcement interval, which counts as at least 5 seconds with the libcluster protocol.
  * Not thread-safe. The settings are validated when the service is built.
+ * <p>
+ * The shortest timeout among the nodes decides how long a node may pause.
  */
 public class FailureDetectionSettings {
 

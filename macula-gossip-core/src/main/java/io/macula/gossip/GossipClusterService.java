@@ -1,7 +1,6 @@
 package io.macula.gossip;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +21,15 @@ import org.springframework.context.SmartLifecycle;
  * <p>
  * Thread-safe. Query methods return immediately from memory, whether or not the service
  * is running.
+ * <p>
+ * A {@code SmartLifecycle} of an earlier phase that injects the service starts the node
+ * before the web server, so use an {@code ObjectProvider} there. With Spring Cloud, a
+ * refresh publishes changed metadata properties, unless {@link #updateMetadata} has been
+ * called.
+ * <p>
+ * If an implementation returns a messenger of its own, the features follow the cluster's
+ * Spring events, so a blocking listener delays them. Phoenix.PubSub needs the built
+ * service's messenger.
  */
 public interface GossipClusterService extends SmartLifecycle {
 
@@ -41,19 +49,14 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * Return the environment, which keeps this node apart from those of another one.
 	 * @return the value of {@code macula.gossip.environment}, or {@code null} for none
 	 */
-	default @Nullable String getEnvironment() {
-		return null;
-	}
+	@Nullable String getEnvironment();
 
 	/**
 	 * Return whether this node is a cluster of one, because
 	 * {@code macula.gossip.standalone} is set.
 	 * @return whether it joins no cluster
-	 * @since 0.5.0
 	 */
-	default boolean isStandalone() {
-		return false;
-	}
+	boolean isStandalone();
 
 	/**
 	 * Return the name that this node announces. A default name contains the address of a
@@ -124,9 +127,7 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * @param name name of the node
 	 * @return {@code false} if it is in clear, or there is no link
 	 */
-	default boolean isEncrypted(NodeName name) {
-		return false;
-	}
+	boolean isEncrypted(NodeName name);
 
 	/**
 	 * Return whether a node has been discovered that is not up yet. Nodes that have gone
@@ -137,9 +138,7 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * a node that links between the two calls is missing from both answers.
 	 * @return whether more nodes may come up soon
 	 */
-	default boolean isConnecting() {
-		return getNodes().stream().anyMatch((node) -> !node.isConnected() && node.lastError() == null);
-	}
+	boolean isConnecting();
 
 	/**
 	 * Return whether this node has started so recently that it may not have found the
@@ -151,9 +150,7 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * between the two calls, so nodes that were read earlier may lack it.
 	 * @return whether it is still joining; {@code false} if it is not running
 	 */
-	default boolean isJoining() {
-		return false;
-	}
+	boolean isJoining();
 
 	/**
 	 * Replace this node's metadata and publish it to connected nodes. Its readiness and
@@ -168,9 +165,7 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * Return the metadata that this node publishes, including the default entries.
 	 * @return an immutable copy
 	 */
-	default Map<String, String> getMetadata() {
-		return Map.of();
-	}
+	Map<String, String> getMetadata();
 
 	/**
 	 * Set one entry of this node's metadata and publish the change.
@@ -179,36 +174,25 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * @throws IllegalArgumentException if the result exceeds the limits of
 	 * {@link #updateMetadata}, in which case the metadata is unchanged
 	 */
-	default void putMetadata(String key, String value) {
-		Map<String, String> metadata = new HashMap<>(getMetadata());
-		metadata.put(key, value);
-		updateMetadata(metadata);
-	}
+	void putMetadata(String key, String value);
 
 	/**
 	 * Remove one entry of this node's metadata, even a default one, and publish the
 	 * change.
 	 * @param key the key, which need not be present
 	 */
-	default void removeMetadata(String key) {
-		Map<String, String> metadata = new HashMap<>(getMetadata());
-		metadata.remove(key);
-		updateMetadata(metadata);
-	}
+	void removeMetadata(String key);
 
 	/**
 	 * Call the builder's metadata suppliers again and publish the result.
 	 */
-	default void refreshMetadata() {
-	}
+	void refreshMetadata();
 
 	/**
 	 * Return whether this node is running and reports that it accepts traffic.
 	 * @return whether it is ready
 	 */
-	default boolean isReady() {
-		return isRunning();
-	}
+	boolean isReady();
 
 	/**
 	 * Set whether this node accepts traffic, and publish the change without waiting. The
@@ -217,8 +201,7 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * {@code AvailabilityChangeEvent} instead.
 	 * @param ready whether it accepts traffic
 	 */
-	default void setReady(boolean ready) {
-	}
+	void setReady(boolean ready);
 
 	/**
 	 * Report that this node is not ready, and wait until each connected node has
@@ -227,10 +210,7 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * @param timeout the maximum time to wait
 	 * @return {@code false} if the timeout elapsed or the thread was interrupted
 	 */
-	default boolean drain(Duration timeout) {
-		setReady(false);
-		return true;
-	}
+	boolean drain(Duration timeout);
 
 	/**
 	 * Return this node and the connected nodes that integrations can trust. With a secret
@@ -243,9 +223,7 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * has the address of the node's link.
 	 * @return an immutable list sorted by name; empty if the service is not running
 	 */
-	default List<GossipNode> getTrustedNodes() {
-		return List.of();
-	}
+	List<GossipNode> getTrustedNodes();
 
 	/**
 	 * Return the messenger for exchanging messages with connected nodes.
@@ -265,9 +243,7 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * Nodes that are reached by multicast or as configured peers are not included.
 	 * @return an immutable list; empty in an open cluster
 	 */
-	default List<GossipPeer> getLearnedPeers() {
-		return List.of();
-	}
+	List<GossipPeer> getLearnedPeers();
 
 	/**
 	 * Explain why a node is or is not connected, based on local information: whether it
@@ -296,16 +272,12 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * Return statistics about event delivery.
 	 * @return the numbers of queued and dropped events
 	 */
-	default EventStatistics getEventStatistics() {
-		return new EventStatistics(0, 0);
-	}
+	EventStatistics getEventStatistics();
 
 	/**
 	 * Return statistics about messages sent to local handlers.
 	 * @return the statistics; all zero in heartbeat mode
 	 */
-	default MessageStatistics getMessageStatistics() {
-		return new MessageStatistics(0);
-	}
+	MessageStatistics getMessageStatistics();
 
 }

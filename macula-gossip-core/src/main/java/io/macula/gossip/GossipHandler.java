@@ -13,8 +13,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * name, equivalent to {@link GossipMessenger#register}. Messages for a name are handled
  * one at a time, in arrival order.
  * <p>
- * Every connected node can call the handler, trusted or not. Without a secret or cookie,
- * that is any host on the network.
+ * Every trusted node can call the handler. Without a secret or cookie, only nodes on this
+ * machine are trusted by default.
  * <p>
  * The method may declare a payload parameter, to whose type the payload is converted, and
  * a {@link NodeName} parameter for the sender. Alternatively, it may declare a single
@@ -25,6 +25,18 @@ import org.springframework.aot.hint.annotation.Reflective;
  * a Kotlin {@code suspend} function, its result is the response, and the next message is
  * not handled until it completes. An exception thrown by the method is logged and fails
  * the call.
+ * <p>
+ * A {@code suspend} function needs {@code kotlinx-coroutines-reactor} and
+ * {@code kotlin-reflect}. The bean may be lazy, scoped or proxied. A child context needs
+ * the auto-configuration itself, and its handlers are removed when it closes. An invalid
+ * method or a duplicate name fails at start-up. Names that start with
+ * {@code macula_gossip} are reserved.
+ * <p>
+ * A message can arrive before its sender's {@link NodeUpEvent}, so the sender's metadata
+ * can still be missing. On stop, the current message gets 4 seconds to finish and its
+ * response half a second to be delivered. Queued calls fail with {@code PROCESS_ENDED}.
+ * After a restart of the service or an address change, new messages wait at most a minute
+ * for one that is still running.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

@@ -12,6 +12,14 @@ import java.util.function.Consumer;
  * <p>
  * This is not a functional interface, because a listener overrides only the methods that
  * it needs. Use {@link #of(Consumer)} to create a listener from a lambda.
+ * <p>
+ * An exception in an {@code @EventListener} method, in contrast to one in a callback,
+ * makes Spring skip the remaining methods for that event. A listener that blocks for 10
+ * seconds causes a warning.
+ * <p>
+ * Under backlog, ups and downs go first. They are dropped only for a node that came and
+ * went while 10,000 events waited. At most 10,000 discoveries wait, and only each node's
+ * newest metadata. A child context gets no events from before it started.
  */
 public interface GossipListener {
 

@@ -34,18 +34,6 @@ public final class GossipMessage {
 	}
 
 	/**
-	 * Create a message with a fixed body.
-	 * @param node the sender
-	 * @param call whether the sender expects a response
-	 * @param body the body
-	 * @deprecated use {@link #of} or {@link #call(NodeName, Object)}
-	 */
-	@Deprecated(since = "0.1.0")
-	public GossipMessage(NodeName node, boolean call, @Nullable Object body) {
-		this(node, call, (type) -> cast(body, type));
-	}
-
-	/**
 	 * Create a message that expects no response. Intended for testing handlers.
 	 * @param node the sender
 	 * @param body the payload

@@ -12,6 +12,33 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Messages never name a class: the receiver specifies the target type. Implementations
  * must not let the JSON determine the type, and must be thread-safe.
+ * <p>
+ * The Jackson converter applies the mapper's modules, mix-ins and naming, but not its
+ * default typing, time zone, numeric dates or one-sided root wrapping. Its default
+ * inclusion omits only nulls, so such a field keeps the receiver's initial value. A
+ * {@code null} for a primitive field counts as missing. With several mappers and no
+ * primary one, Jackson's defaults apply. Spring Boot 4 uses Jackson 3 whenever it is
+ * present. On Spring Boot 3.5, a bare {@code ObjectMapper} bean needs
+ * {@code findAndRegisterModules()} to write {@code java.time} types or {@code Optional}.
+ * <p>
+ * The sender checks each type once, and warns if the receiver could not read it. The
+ * check misses a single field without a getter, a constructor that throws or changes its
+ * arguments, and the content of an {@code Object} field. A response that cannot be
+ * constructed causes no warning, because the caller may read it as another type. The
+ * receiver refuses an object in which no field matches, but does not check nested objects
+ * or those in an array.
+ * <p>
+ * The receiver also sets final fields that have a getter. A final field that Jackson
+ * cannot read, such as a {@code Clock}, needs {@code JsonIgnore}. Without it, Jackson 2
+ * refuses the value, and Jackson 3 warns and leaves all final fields as the receiver
+ * constructed them. JDK 26, which is untested, warns when reflection sets a final field
+ * unless it runs with {@code --enable-final-field-mutation=ALL-UNNAMED}.
+ * <p>
+ * Jackson 3.0 cannot read a property with {@code JsonUnwrapped},
+ * {@code JsonIgnoreProperties} or an external type id. Use Spring Boot 4.0.9 or later for
+ * those. With Jackson 3, Lombok's {@code Jacksonized} needs 3 in
+ * {@code lombok.jacksonized.jacksonVersion}. A {@code ProblemDetail} without a type gets
+ * {@code about:blank} when it travels from Spring Boot 4 to 3.5.
  */
 public interface GossipMessageConverter {
 

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ParameterizedTypeReference;
 
 /**
- * Exchanges messages with connected JVM and BEAM nodes.
+ * Exchanges messages with {@linkplain GossipClusterService#getTrustedNodes() trusted} JVM
+ * and BEAM nodes. Any other node counts as having no link.
  * <p>
  * Between JVM nodes, the following values always arrive with the type that they were sent
  * with: strings, {@code byte[]}, {@code Boolean}, {@code Character}, all kinds of
@@ -17,9 +18,9 @@ import org.springframework.core.ParameterizedTypeReference;
  * is serialized to JSON by a {@link GossipMessageConverter}. The receiver specifies the
  * target type; messages never name a class.
  * <p>
- * For BEAM nodes, and JVM nodes of earlier versions, Java values are converted to and
- * from Erlang terms. A {@code String} becomes a binary, {@code Boolean} and {@code null}
- * become atoms, and a record or bean becomes a map. Integers, {@code Double}, {@code
+ * For BEAM nodes, Java values are converted to and from Erlang terms. A {@code String}
+ * becomes a binary, {@code Boolean} and {@code null} become atoms, and a record or bean
+ * becomes a map. Integers, {@code Double}, {@code
  * byte[]}, {@code List} and {@code Map} become their Erlang equivalents. A {@code Term}
  * is sent unchanged, which is the way to send atoms and tuples. See the documentation of
  * {@code Term} for the reverse mapping.
@@ -31,6 +32,24 @@ import org.springframework.core.ParameterizedTypeReference;
  * <p>
  * Thread-safe. Only {@code send} with a timeout blocks. The other methods report a full
  * queue to the caller instead.
+ * <p>
+ * A message can have 99,900 values, plus a million in JSON, and a nesting depth of 250. A
+ * map or set can have 1,000 keys that are not of one comparable class, and a decimal's
+ * scale is limited to 100,000. Unpaired surrogates and a map with both {@code 1} and
+ * {@code 1L} as keys cannot be sent. At most 10,000 calls await a response, or 20,000
+ * including running callbacks. The starter's own features still work at that limit.
+ * <p>
+ * The receiver may declare another type for some lossless conversions, such as
+ * {@code int} for a small {@code Long}. Others are refused, such as {@code 2.0} to
+ * {@code int}, or text to bytes. A {@code double} may be rounded to a {@code float}.
+ * <p>
+ * A {@code BigDecimal} or a non-finite number cannot be sent to a BEAM node. Inside a
+ * record, a decimal is refused if a float would round it, and bytes travel as Base64
+ * text. A message with a native record of OTP 29 cannot be read, and fails alone.
+ * <p>
+ * The outcome of an observation is {@code success}, {@code cancelled}, {@code refused},
+ * {@code error} or the reason of a failed call in lower case. After 100 handler names in
+ * either direction, the rest are tagged {@code other}. Trace context is not propagated.
  */
 public interface GossipMessenger {
 
@@ -67,10 +86,7 @@ public interface GossipMessenger {
 	 * @throws IllegalArgumentException if the message cannot be sent
 	 * @throws InterruptedException if the thread is interrupted while waiting
 	 */
-	default boolean send(NodeName node, String process, @Nullable Object message, Duration timeout)
-			throws InterruptedException {
-		return send(node, process, message);
-	}
+	boolean send(NodeName node, String process, @Nullable Object message, Duration timeout) throws InterruptedException;
 
 	/**
 	 * Send a message as {@code GenServer.cast} does, without blocking. A handler on a JVM
@@ -80,9 +96,7 @@ public interface GossipMessenger {
 	 * @param message the message
 	 * @return whether it was queued
 	 */
-	default boolean cast(NodeName node, String process, @Nullable Object message) {
-		return send(node, process, message);
-	}
+	boolean cast(NodeName node, String process, @Nullable Object message);
 
 	/**
 	 * Call a {@code gen_server} by its registered name, or a handler of another JVM node.
@@ -118,6 +132,23 @@ public interface GossipMessenger {
 	 */
 	default <T> CompletableFuture<@Nullable T> call(NodeName node, String process, @Nullable Object request,
 			Class<T> type) {
+		return call(node, process, request, type, DEFAULT_TIMEOUT);
+	}
+
+	/**
+	 * Call a handler with the default timeout, and convert the response to a generic
+	 * type.
+	 * @param <T> the response type
+	 * @param node the node
+	 * @param process the registered name, 1 to 255 characters
+	 * @param request the request
+	 * @param type the type to convert the response to
+	 * @return a future that completes with the response or fails with a
+	 * {@link CallException}, as for
+	 * {@link #call(NodeName, String, Object, Class, Duration)}
+	 */
+	default <T> CompletableFuture<@Nullable T> call(NodeName node, String process, @Nullable Object request,
+			ParameterizedTypeReference<T> type) {
 		return call(node, process, request, type, DEFAULT_TIMEOUT);
 	}
 
@@ -164,9 +195,8 @@ public interface GossipMessenger {
 
 	/**
 	 * Register a handler for messages that other nodes send to the given name. The
-	 * registration is retained when the service is stopped and restarted. Every connected
-	 * node can call the handler. Without a secret or cookie, that is any host on the
-	 * network.
+	 * registration is retained when the service is stopped and restarted. Every trusted
+	 * node can call the handler.
 	 * @param process the name, 1 to 255 characters; some names, such as {@code
 	 * macula_gossip} and {@code net_kernel}, are reserved
 	 * @param handler the handler

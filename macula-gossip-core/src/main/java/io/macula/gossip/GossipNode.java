@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Two snapshots of one node are usually not equal, so use {@link #name()} as the key of a
  * set or map.
+ * <p>
+ * To send an event as JSON, send its node, because the event's source is the whole
+ * service. JSON and {@link #metadata()} include any credentials in the metadata.
  *
  * @param name name of the node
  * @param state the membership state
@@ -36,43 +39,6 @@ public record GossipNode(NodeName name, NodeState state, InetAddress address, In
 	public GossipNode {
 		metadata = Map.copyOf(metadata);
 		ready = ready && state != NodeState.DISCOVERED;
-	}
-
-	/**
-	 * Create a node that is ready if it is connected.
-	 * @param name name of the node
-	 * @param state whether it is up
-	 * @param address source of its last announcement
-	 * @param discoveredAt when it was discovered
-	 * @param connectedAt when it last came up
-	 * @param lastHeardAt when its last announcement arrived
-	 * @param lastError why it is not up
-	 * @param metadata its metadata
-	 * @param application name of its application
-	 */
-	public GossipNode(NodeName name, NodeState state, InetAddress address, Instant discoveredAt,
-			@Nullable Instant connectedAt, Instant lastHeardAt, @Nullable String lastError,
-			Map<String, String> metadata, @Nullable String application) {
-		this(name, state, address, discoveredAt, connectedAt, lastHeardAt, lastError, metadata, application, true);
-	}
-
-	/**
-	 * Create a node without an application name.
-	 * @param name name of the node
-	 * @param state whether it is up
-	 * @param address source of its last announcement
-	 * @param discoveredAt when it was discovered
-	 * @param connectedAt when it last came up
-	 * @param lastHeardAt when its last announcement arrived
-	 * @param lastError why it is not up
-	 * @param metadata its metadata
-	 * @deprecated use {@link #builder(NodeName)}
-	 */
-	@Deprecated(since = "0.1.0")
-	public GossipNode(NodeName name, NodeState state, InetAddress address, Instant discoveredAt,
-			@Nullable Instant connectedAt, Instant lastHeardAt, @Nullable String lastError,
-			Map<String, String> metadata) {
-		this(name, state, address, discoveredAt, connectedAt, lastHeardAt, lastError, metadata, null);
 	}
 
 	/**

@@ -7,6 +7,11 @@ import java.util.Collection;
  * without multicast. The {@code macula.gossip.peers} property is one source, and each
  * bean of this type is another. An implementation might query DNS service records, call a
  * cloud provider's API or read a file.
+ * <p>
+ * A source is polled for each announcement on its own thread. If it throws, the previous
+ * list is used. Names are resolved each time, subject to the JVM's DNS cache, and a name
+ * that stops resolving keeps its last addresses. Behind a stateful firewall, list the
+ * address that the peer answers from.
  */
 @FunctionalInterface
 public interface GossipPeerSource {

@@ -2,7 +2,6 @@ package io.macula.gossip;
 
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Snapshot of the status of a {@link GossipClusterService}. Immutable.
@@ -35,29 +34,6 @@ public record GossipStatus(Lifecycle lifecycle, InetSocketAddress group, Protoco
 		peers = List.copyOf(peers);
 		refusals = List.copyOf(refusals);
 		problems = List.copyOf(problems);
-	}
-
-	/**
-	 * Create a status that is open unless it is authenticated.
-	 * @param running whether the service is running
-	 * @param group multicast group and port
-	 * @param protocol {@code macula} or {@code libcluster}
-	 * @param connectionMode {@code distribution} or {@code heartbeat}
-	 * @param authenticated whether a secret signs the announcements
-	 * @param interfaces the interfaces in use
-	 * @param peers the unicast peers
-	 * @param refusals refused datagrams
-	 * @param problems current problems
-	 * @deprecated use {@link #builder(InetSocketAddress)}
-	 */
-	@Deprecated(since = "0.1.0")
-	public GossipStatus(boolean running, InetSocketAddress group, String protocol, String connectionMode,
-			boolean authenticated, List<GossipInterface> interfaces, List<GossipPeer> peers,
-			List<GossipRefusal> refusals, List<String> problems) {
-		this(running ? Lifecycle.RUNNING : Lifecycle.STOPPED, group,
-				Protocol.valueOf(protocol.toUpperCase(Locale.ROOT)),
-				ConnectionMode.valueOf(connectionMode.toUpperCase(Locale.ROOT)), authenticated, !authenticated,
-				interfaces, peers, refusals, problems);
 	}
 
 	/**

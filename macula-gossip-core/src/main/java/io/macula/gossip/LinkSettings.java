@@ -11,6 +11,18 @@ import org.springframework.util.unit.DataSize;
 /**
  * Settings for links in connection mode {@code distribution}. Not thread-safe. The
  * settings are validated when the service is built.
+ * <p>
+ * With certificates, both sides present one, and it is checked only when a link opens.
+ * After it expires, existing links stay up, and two processes that have linked before can
+ * resume their TLS session for up to a day. Java does not check the expiry of a
+ * certificate that is itself in the truststore. OTP verifies the host that it dials by
+ * default, and matches only DNS names.
+ * <p>
+ * A link queues up to 10,000 outgoing messages or 32 MiB, or twice the maximum message
+ * size if that is larger. Control traffic gets an eighth of that, and beyond each link's
+ * first 16 KiB, a sixteenth of the heap in total. Incoming messages beyond each link's
+ * first 68 KiB share a quarter of the heap. If one member exhausts that memory, other
+ * nodes' large messages are dropped.
  */
 public class LinkSettings extends LinkResources {
 
@@ -378,114 +390,6 @@ public class LinkSettings extends LinkResources {
 	 */
 	public void setMaxMessageSize(DataSize maxMessageSize) {
 		this.maxMessageSize = maxMessageSize;
-	}
-
-	/**
-	 * Set the cookie.
-	 * @param cookie the new value
-	 * @return these settings
-	 * @deprecated use {@link #setCookie}
-	 */
-	@Deprecated(since = "0.1.0")
-	public LinkSettings cookie(@Nullable String cookie) {
-		setCookie(cookie);
-		return this;
-	}
-
-	/**
-	 * Set further accepted cookies.
-	 * @param acceptedCookies the new value
-	 * @return these settings
-	 * @deprecated use {@link #setAcceptedCookies}
-	 */
-	@Deprecated(since = "0.1.0")
-	public LinkSettings acceptedCookies(List<String> acceptedCookies) {
-		setAcceptedCookies(List.copyOf(acceptedCookies));
-		return this;
-	}
-
-	/**
-	 * Set the TCP port for links.
-	 * @param port the new value
-	 * @return these settings
-	 * @deprecated use {@link #setPort}
-	 */
-	@Deprecated(since = "0.1.0")
-	public LinkSettings port(int port) {
-		setPort(port);
-		return this;
-	}
-
-	/**
-	 * Set the TCP port of EPMD.
-	 * @param epmdPort the new value
-	 * @return these settings
-	 * @deprecated use {@link #setEpmdPort}
-	 */
-	@Deprecated(since = "0.1.0")
-	public LinkSettings epmdPort(int epmdPort) {
-		setEpmdPort(epmdPort);
-		return this;
-	}
-
-	/**
-	 * Set whether this process may serve EPMD.
-	 * @param embeddedEpmd the new value
-	 * @return these settings
-	 * @deprecated use {@link #setEmbeddedEpmd}
-	 */
-	@Deprecated(since = "0.1.0")
-	public LinkSettings embeddedEpmd(boolean embeddedEpmd) {
-		setEmbeddedEpmd(embeddedEpmd);
-		return this;
-	}
-
-	/**
-	 * Set the tick time.
-	 * @param tickTime the new value
-	 * @return these settings
-	 * @deprecated use {@link #setTickTime}
-	 */
-	@Deprecated(since = "0.1.0")
-	public LinkSettings tickTime(Duration tickTime) {
-		setTickTime(tickTime);
-		return this;
-	}
-
-	/**
-	 * Set the connect timeout.
-	 * @param connectTimeout the new value
-	 * @return these settings
-	 * @deprecated use {@link #setConnectTimeout}
-	 */
-	@Deprecated(since = "0.1.0")
-	public LinkSettings connectTimeout(Duration connectTimeout) {
-		setConnectTimeout(connectTimeout);
-		return this;
-	}
-
-	/**
-	 * Set whether this node is hidden.
-	 * @param hidden the new value
-	 * @return these settings
-	 * @deprecated use {@link #setHidden}
-	 */
-	@Deprecated(since = "0.1.0")
-	public LinkSettings hidden(boolean hidden) {
-		setHidden(hidden);
-		return this;
-	}
-
-	/**
-	 * Set the TLS configuration.
-	 * @param tls the new value
-	 * @return these settings
-	 * @deprecated use {@link #useTls}
-	 */
-	@Deprecated(since = "0.1.0")
-	public LinkSettings tls(@Nullable LinkTls tls) {
-		useTls(tls);
-		return this;
 	}
 
 }

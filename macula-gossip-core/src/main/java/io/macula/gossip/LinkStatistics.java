@@ -25,16 +25,4 @@ public record LinkStatistics(long succeeded, long failed, Duration time, Map<Con
 		refused = Map.copyOf(refused);
 	}
 
-	/**
-	 * Create statistics without refusals or dropped handshakes.
-	 * @param succeeded number of successful attempts
-	 * @param failed number of failed attempts
-	 * @param time total duration of the successful attempts
-	 * @deprecated use the canonical constructor
-	 */
-	@Deprecated(since = "0.1.0")
-	public LinkStatistics(long succeeded, long failed, Duration time) {
-		this(succeeded, failed, time, Map.of(), 0);
-	}
-
 }

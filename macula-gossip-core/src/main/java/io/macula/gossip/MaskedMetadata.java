@@ -1,67 +1,74 @@
 package io.macula.gossip;
 
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-import org.jspecify.annotations.Nullable;
-
 /**
- * Hides the credentials in metadata, such as Spring Boot Admin's {@code user.password},
- * before it is shown.
+ * Hides metadata that may be a credential, such as Spring Boot Admin's
+ * {@code user.password}, before it is shown or sent to an untrusted node. No list of
+ * secret forms is complete, so a value is shown only if it has a plain form.
  */
 @Internal
 public final class MaskedMetadata {
 
 	private static final String MASK = "******";
 
-	private static final Pattern SECRET_KEY = Pattern.compile(
-			"(?i:password|passwd|passphrase|pwd|secret|token|credential|authorization|(?:api|access|private)[-_.]?key)");
+	private static final String TELLING_WORD = "password|passwd|passphrase|pwd|secret|token|credential|authorization|cookie|(?:api|access|account|private|signing|encryption)[-_. ]?key";
 
-	private static final Pattern URL_PASSWORD = Pattern.compile("(://[^/:@\\s]*+:)[^/@\\s]++(?=@)");
+	/** {@code pass} counts only as a word of its own, unlike in {@code bypass}. */
+	private static final Pattern SECRET_KEY = Pattern
+		.compile("(?i:" + TELLING_WORD + ")|(?:(?<!\\p{L})(?i:pass)|Pass)(?![a-z])");
 
-	/** {@code //db:1433;user=app@shop} has a port and a parameter, but no password. */
-	private static final Pattern JDBC_PASSWORD = Pattern
-		.compile("(://[^/:@\\s]*+:)(?!\\d{1,5}[;?]\\w++=)[^/@\\s]++(?=@)");
+	/**
+	 * A telling word before another one, a JSON Web Token, or more letters and digits
+	 * than a word or a commit's id has.
+	 */
+	private static final Pattern SECRET_VALUE = Pattern
+		.compile("(?i:" + TELLING_WORD + "|bearer)s?\\s+\\S|\\bBasic [A-Za-z0-9+/]{8,}$|\\beyJ|\\p{Alnum}{41}");
 
-	/** A value in braces can contain a semicolon. */
-	private static final String UP_TO_SEMICOLON = "(?:\\s*+\\{(?:[^}]++|}})*+)?[^;]*+";
+	private static final Pattern LONG_WORD = Pattern.compile("\\p{Alnum}{20,}");
 
-	private static final List<Pattern> URL = List.of(URL_PASSWORD, parameter("?&", "[^&#\"]*+"),
-			parameter(";", UP_TO_SEMICOLON));
+	private static final Pattern RANDOM = Pattern.compile("(?=.*\\d.*\\d)(?=.*[a-z])(?=.*[A-Z]).*");
 
-	/** Drivers have separators of their own, and take any other character literally. */
-	private static final List<Pattern> JDBC_URL = List.of(JDBC_PASSWORD, parameter("?&", "[^&]*+"),
-			parameter(";:", UP_TO_SEMICOLON), parameter("(,", "[^,)]*+"));
+	/** Words, numbers, versions and paths. */
+	private static final String TEXT = "[\\p{L}\\p{M}\\p{N}\\p{So}._+~*/\\\\()'!%-]";
+
+	private static final String HOST = "(?:[\\p{L}\\p{N}._-]++|\\[[\\p{XDigit}:.]++(?:%[\\w.]++)?])";
+
+	private static final Pattern PLAIN = Pattern
+		.compile(String.join("|", "(?:[A-Za-z]:(?=[/\\\\](?!/)))?" + TEXT + "*+",
+				// An address, an image with its version, and an IPv6 address or a time
+				HOST + "(?::\\d{1,5})?", TEXT + "++:v?\\d++\\.\\d[\\w.+-]*+",
+				"(?:\\p{XDigit}{0,4}:){2,7}[\\p{XDigit}.]{0,15}(?:%[\\w.]++|/\\d{1,3})?",
+				"(?:[\\d-]{10}T)?\\d\\d:\\d\\d[\\d:.+Z-]*+",
+				// A URL without user or query
+				"(?:[A-Za-z][\\w+.-]*+:){1,3}//(?:" + HOST + "(?::\\d{1,5})?)?(?:/" + TEXT + "*+)?"));
+
+	private static final Pattern SEPARATOR = Pattern.compile("[ ,]++");
 
 	private MaskedMetadata() {
 	}
 
-	private static Pattern parameter(String separators, String value) {
-		return Pattern.compile("([" + separators + "] *+(?=[\\w.%-]*?" + SECRET_KEY + ")[\\w.%-]++ *+=)" + value);
-	}
-
 	/**
-	 * Mask the credentials in metadata.
+	 * Mask each value that is not plain, or whose key names a credential.
 	 * @param metadata the metadata
 	 * @return a copy, sorted by key
 	 */
 	public static Map<String, String> of(Map<String, String> metadata) {
 		Map<String, String> masked = new TreeMap<>();
-		metadata.forEach((key, value) -> masked.put(key, SECRET_KEY.matcher(key).find() ? MASK : maskUrl(value)));
+		metadata.forEach((key, value) -> {
+			// A service instance that the application creates can have a null value
+			String text = String.valueOf(value);
+			masked.put(key, (SECRET_KEY.matcher(key).find() || !isPlain(text)) ? MASK : text);
+		});
 		return masked;
 	}
 
-	/**
-	 * Only a service instance that the application creates can have a {@code null} value.
-	 */
-	private static String maskUrl(@Nullable String value) {
-		String masked = String.valueOf(value);
-		for (Pattern credential : masked.contains("jdbc:") ? JDBC_URL : URL) {
-			masked = credential.matcher(masked).replaceAll("$1" + MASK);
-		}
-		return masked;
+	private static boolean isPlain(String value) {
+		return SEPARATOR.splitAsStream(value).allMatch(PLAIN.asMatchPredicate()) && !SECRET_VALUE.matcher(value).find()
+				&& LONG_WORD.matcher(value).results().map(MatchResult::group).noneMatch(RANDOM.asMatchPredicate());
 	}
 
 }

@@ -77,16 +77,6 @@ public record NodeName(String value) implements Comparable<NodeName> {
 	}
 
 	/**
-	 * Return the part before the {@code @}.
-	 * @return the local part
-	 * @deprecated use {@link #localPart()}
-	 */
-	@Deprecated(since = "0.1.0")
-	public String name() {
-		return localPart();
-	}
-
-	/**
 	 * Return the part after the {@code @}: a host name or an address.
 	 * @return the part after the {@code @}
 	 */

@@ -3,9 +3,11 @@ package io.macula.gossip.actuate;
 import java.util.Locale;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.support.Mocks;
 import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 
 /**
@@ -33,6 +35,21 @@ public final class BroadcastMetrics {
 				.description("Cluster events, cache evictions, bus events and Phoenix broadcasts, by result")
 				.tags("cluster", cluster.getCluster(), "channel", channel, "result",
 						result.name().toLowerCase(Locale.ROOT))
+				.register(registry);
+		}
+	}
+
+	/**
+	 * Bind the counters and the backlog of one channel.
+	 * @param registry the registry
+	 * @param broadcast the channel
+	 */
+	public static void bind(MeterRegistry registry, Broadcast broadcast) {
+		bind(registry, broadcast.cluster(), broadcast.channel().label(), broadcast.statistics());
+		if (!Mocks.isUnnamed(broadcast.cluster())) {
+			Gauge.builder("macula.gossip.broadcasts.waiting", broadcast, Broadcast::waiting)
+				.description("Cluster events, cache evictions and bus events that wait for their listeners")
+				.tags("cluster", broadcast.cluster().getCluster(), "channel", broadcast.channel().label())
 				.register(registry);
 		}
 	}

@@ -3,7 +3,7 @@ package io.macula.gossip.actuate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,9 +19,7 @@ import io.macula.gossip.GossipStatus;
 import io.macula.gossip.MaskedMetadata;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
-import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.cloud.Rotation;
-import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.support.Standalone;
 import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
@@ -37,11 +35,6 @@ final class DashboardData {
 	 */
 	private static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
 
-	/**
-	 * Forged announcements can fill the table, and each explanation reads the status.
-	 */
-	private static final int MAX_MISSING = 300;
-
 	private final Function<GossipClusterService, InstanceFacts> local;
 
 	private final WarningSource warnings;
@@ -56,39 +49,12 @@ final class DashboardData {
 	}
 
 	private Map<String, Object> describe(GossipClusterService service) {
-		GossipStatus status = service.getStatus();
-		Map<Boolean, List<GossipNode>> nodes = service.getNodes()
-			.stream()
-			.collect(Collectors.partitioningBy(GossipNode::isConnected));
-		Map<Boolean, List<GossipNode>> absent = nodes.getOrDefault(false, List.of())
-			.stream()
-			.collect(Collectors.partitioningBy((node) -> ServiceInternals.of(service).hasLeft(node.name())));
-		List<GossipNode> missing = absent.getOrDefault(false, List.of());
-		return Map.of("name", service.getCluster(), "node", Objects.toString(service.getNodeName(), ""), "instances",
-				instances(service, nodes.getOrDefault(true, List.of())), "missingCount", missing.size(), "missing",
-				missing.stream()
-					.limit(MAX_MISSING)
-					.map((node) -> describeAbsent(node, String.join(" ", service.explain(node.name()))))
-					.toList(),
-				"left",
-				absent.getOrDefault(true, List.of())
-					.stream()
-					.sorted(Comparator.comparing(GossipNode::lastHeardAt).reversed())
-					.limit(MAX_MISSING)
-					.map((node) -> describeAbsent(node, "Left at " + node.lastHeardAt() + "."))
-					.toList(),
-				"now", System.currentTimeMillis(), "refused",
-				status.refusals()
-					.stream()
-					.map((refusal) -> Map.of("node", refusal.source().getHostAddress(), "why",
-							"Its datagrams are refused: " + refusal.explanation()))
-					.toList(),
-				"problems", problems(service, status), "standalone", Standalone.isActive(service));
-	}
-
-	private static Map<String, String> describeAbsent(GossipNode node, String why) {
-		return Map.of("node", node.name().value(), "pod", node.metadata().getOrDefault(ServiceMetadata.POD, ""), "why",
-				why);
+		Map<String, Object> cluster = new HashMap<>(AbsentNodes.describe(service));
+		cluster.putAll(Map.of("name", service.getCluster(), "node", Objects.toString(service.getNodeName(), ""),
+				"instances", instances(service, service.getNodes().stream().filter(GossipNode::isConnected).toList()),
+				"now", System.currentTimeMillis(), "problems", problems(service, service.getStatus()), "standalone",
+				Standalone.isActive(service)));
+		return cluster;
 	}
 
 	private List<Map<String, Object>> instances(GossipClusterService service, List<GossipNode> connected) {
@@ -102,10 +68,11 @@ final class DashboardData {
 		boolean linked = service.getStatus().connectionMode() == ConnectionMode.DISTRIBUTION;
 		for (GossipNode node : connected) {
 			String link = service.isEncrypted(node.name()) ? "encrypted" : (linked ? "in clear" : "");
-			rows.add(service.getMessenger()
-				.call(node.name(), InstanceFacts.PROCESS, null, CALL_TIMEOUT)
-				.handle((facts, failure) -> row(node, trustedNames.contains(node.name()), link,
-						InstanceFacts.read(facts))));
+			boolean asked = trustedNames.contains(node.name());
+			rows.add(!asked ? CompletableFuture.completedFuture(row(node, false, link, null))
+					: service.getMessenger()
+						.call(node.name(), InstanceFacts.PROCESS, null, CALL_TIMEOUT)
+						.handle((facts, failure) -> row(node, true, link, InstanceFacts.read(facts))));
 		}
 		return rows.stream().map(CompletableFuture::join).toList();
 	}
@@ -114,12 +81,15 @@ final class DashboardData {
 			@Nullable InstanceFacts facts) {
 		Map<String, String> metadata = MaskedMetadata.of(node.metadata());
 		Instant connectedAt = Objects.requireNonNullElseGet(node.connectedAt(), Instant::now);
-		return Map.of("node", node.name().value(), "application", Objects.toString(node.application(), ""), "state",
-				state(node, trusted), "address", node.address().getHostAddress(), "version",
-				metadata.getOrDefault("version", (facts != null) ? facts.version() : ""), "leader",
-				facts != null && facts.leader(), "uptime",
-				(facts != null) ? facts.uptime() : Duration.between(connectedAt, Instant.now()).toMillis(),
-				"uptimeKnown", facts != null, "metadata", metadata, "link", link);
+		Map<String, Object> row = new HashMap<>(
+				Map.of("node", node.name().value(), "application", Objects.toString(node.application(), ""), "state",
+						state(node, trusted), "address", node.address().getHostAddress(), "version",
+						metadata.getOrDefault("version", (facts != null) ? facts.version() : ""), "leader",
+						facts != null && facts.leader(), "uptime",
+						(facts != null) ? facts.uptime() : Duration.between(connectedAt, Instant.now()).toMillis(),
+						"uptimeKnown", facts != null, "metadata", metadata, "link", link));
+		row.put("starter", (facts != null) ? facts.starter() : "");
+		return row;
 	}
 
 	private static String state(GossipNode node, boolean trusted) {

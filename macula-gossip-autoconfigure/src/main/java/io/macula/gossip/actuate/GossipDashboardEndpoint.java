@@ -2,6 +2,7 @@ package io.macula.gossip.actuate;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.function.Function;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.net.IpLiteral;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
@@ -54,17 +56,6 @@ public class GossipDashboardEndpoint {
 	 * Create an endpoint.
 	 * @param services the clusters
 	 * @param local returns the facts of this instance in a cluster
-	 * @param path the endpoint's path below Actuator's base path
-	 */
-	public GossipDashboardEndpoint(Collection<GossipClusterService> services,
-			Function<GossipClusterService, InstanceFacts> local, String path) {
-		this(services, local, (service) -> List.of(), path);
-	}
-
-	/**
-	 * Create an endpoint that also shows warnings.
-	 * @param services the clusters
-	 * @param local returns the facts of this instance in a cluster
 	 * @param warnings returns what the features cannot cover
 	 * @param path the endpoint's path below Actuator's base path
 	 */
@@ -104,16 +95,19 @@ public class GossipDashboardEndpoint {
 	/**
 	 * Explain why a node is missing.
 	 * @param cluster the name of the cluster
-	 * @param node the name of the node
+	 * @param node the name of the node, or its IP address
 	 * @return the explanation, or {@code null} if there is no such cluster or the name is
 	 * invalid
 	 */
 	@ReadOperation(produces = "application/json")
 	public @Nullable List<String> explain(@Selector String cluster, @Selector String node) {
+		InetAddress address = IpLiteral.parse(node);
+		String name = (address != null) ? "unknown@" + node : node;
 		return this.services.stream()
-			.filter((service) -> service.getCluster().equals(cluster) && NodeName.isValid(node))
+			.filter((service) -> service.getCluster().equals(cluster) && NodeName.isValid(name))
 			.findFirst()
-			.map((service) -> new ListBody<>(service.explain(NodeName.of(node))))
+			.map((service) -> new ListBody<>((address != null)
+					? AbsentNodes.explain(service, address, NodeName.of(name)) : service.explain(NodeName.of(name))))
 			.orElse(null);
 	}
 

@@ -46,29 +46,11 @@ public class GossipEndpoint {
 
 	/**
 	 * Create an endpoint.
-	 * @param services the services to expose
-	 * @throws IllegalArgumentException if two services have the same cluster name
-	 */
-	public GossipEndpoint(Collection<GossipClusterService> services) {
-		this(services, (service) -> Optional.empty());
-	}
-
-	/**
-	 * Create an endpoint that also shows the leader.
-	 * @param services the clusters
-	 * @param leaders returns this application's leader in a cluster
-	 */
-	public GossipEndpoint(Collection<GossipClusterService> services,
-			Function<GossipClusterService, Optional<NodeName>> leaders) {
-		this(services, leaders, (service) -> List.of(), (service) -> List.of());
-	}
-
-	/**
-	 * Create an endpoint that also shows the leader, the caches and warnings.
 	 * @param services the clusters
 	 * @param leaders returns this application's leader in a cluster
 	 * @param caches returns the caches whose evictions travel in a cluster
 	 * @param warnings returns what the features cannot cover
+	 * @throws IllegalArgumentException if two services have the same cluster name
 	 */
 	public GossipEndpoint(Collection<GossipClusterService> services,
 			Function<GossipClusterService, Optional<NodeName>> leaders,
@@ -194,41 +176,14 @@ public class GossipEndpoint {
 	 * @param caches the application's caches, if cache eviction is enabled
 	 * @param warnings what the features cannot cover, and the fixes; they do not affect
 	 * health
-	 * @param standalone whether the node is a cluster of one by choice, since 0.5.0;
-	 * {@code null} if this was read from the response of an earlier release
+	 * @param standalone whether the node is a cluster of one by choice
 	 */
 	public record ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
 			boolean running, String lifecycle, boolean authenticated, boolean open,
 			List<InterfaceDescriptor> interfaces, List<PeerDescriptor> peers, List<RefusalDescriptor> refused,
 			List<String> problems, List<MemberDescriptor> members, boolean ready, List<PeerDescriptor> learnedPeers,
 			@Nullable String leader, List<CacheDescriptor> caches, List<String> warnings,
-			@Nullable Boolean standalone) implements OperationResponseBody {
-
-		public ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
-				boolean running, String lifecycle, boolean authenticated, boolean open,
-				List<InterfaceDescriptor> interfaces, List<PeerDescriptor> peers, List<RefusalDescriptor> refused,
-				List<String> problems, List<MemberDescriptor> members, boolean ready, List<PeerDescriptor> learnedPeers,
-				@Nullable String leader, List<CacheDescriptor> caches, List<String> warnings) {
-			this(node, group, protocol, connectionMode, running, lifecycle, authenticated, open, interfaces, peers,
-					refused, problems, members, ready, learnedPeers, leader, caches, warnings, false);
-		}
-
-		public ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
-				boolean running, String lifecycle, boolean authenticated, boolean open,
-				List<InterfaceDescriptor> interfaces, List<PeerDescriptor> peers, List<RefusalDescriptor> refused,
-				List<String> problems, List<MemberDescriptor> members, boolean ready, List<PeerDescriptor> learnedPeers,
-				@Nullable String leader) {
-			this(node, group, protocol, connectionMode, running, lifecycle, authenticated, open, interfaces, peers,
-					refused, problems, members, ready, learnedPeers, leader, List.of(), List.of());
-		}
-
-		public ClusterDescriptor(@Nullable String node, String group, String protocol, String connectionMode,
-				boolean running, String lifecycle, boolean authenticated, boolean open,
-				List<InterfaceDescriptor> interfaces, List<PeerDescriptor> peers, List<RefusalDescriptor> refused,
-				List<String> problems, List<MemberDescriptor> members) {
-			this(node, group, protocol, connectionMode, running, lifecycle, authenticated, open, interfaces, peers,
-					refused, problems, members, running, List.of(), null);
-		}
+			boolean standalone) implements OperationResponseBody {
 
 		static ClusterDescriptor of(GossipClusterService service, @Nullable String leader, List<CacheCoverage> caches,
 				List<String> warnings) {
@@ -355,20 +310,6 @@ public class GossipEndpoint {
 	public record MemberDescriptor(String name, String state, String address, Instant discoveredAt,
 			@Nullable Instant connectedAt, Instant lastHeardAt, @Nullable String lastError,
 			Map<String, String> metadata, @Nullable String application, boolean ready, boolean encrypted) {
-
-		public MemberDescriptor(String name, String state, String address, Instant discoveredAt,
-				@Nullable Instant connectedAt, Instant lastHeardAt, @Nullable String lastError,
-				Map<String, String> metadata, @Nullable String application, boolean ready) {
-			this(name, state, address, discoveredAt, connectedAt, lastHeardAt, lastError, metadata, application, ready,
-					false);
-		}
-
-		public MemberDescriptor(String name, String state, String address, Instant discoveredAt,
-				@Nullable Instant connectedAt, Instant lastHeardAt, @Nullable String lastError,
-				Map<String, String> metadata, @Nullable String application) {
-			this(name, state, address, discoveredAt, connectedAt, lastHeardAt, lastError, metadata, application,
-					connectedAt != null);
-		}
 
 		static MemberDescriptor of(GossipClusterService service, GossipNode node) {
 			return new MemberDescriptor(node.name().value(), lowerCase(node.state()), node.address().getHostAddress(),

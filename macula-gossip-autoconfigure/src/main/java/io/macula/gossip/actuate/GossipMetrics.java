@@ -19,6 +19,7 @@ import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.support.Mocks;
+import io.macula.gossip.support.ServiceInternals;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
@@ -72,9 +73,13 @@ public class GossipMetrics implements MeterBinder, ApplicationListener<GossipEve
 	public void onApplicationEvent(GossipEvent event) {
 		counter(event.getCluster(), event.getKind()).increment();
 		// With STOPPED, this node is the one that has left
-		if (event instanceof NodeDownEvent down && down.getReason() != NodeDownReason.STOPPED) {
+		if (event instanceof NodeDownEvent down && down.getReason() != NodeDownReason.STOPPED && !wasVisitor(down)) {
 			departures(down.getCluster(), down.isGraceful()).increment();
 		}
+	}
+
+	private boolean wasVisitor(NodeDownEvent event) {
+		return this.services.stream().anyMatch((service) -> ServiceInternals.of(service).wasVisitor(event));
 	}
 
 	@Override

@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param uptime how long the application has been running, in milliseconds
  * @param leader whether it is the leader of its application
  * @param version its {@code spring.application.version}, or empty
+ * @param starter its version of this starter, or empty
  */
 @Internal
-public record InstanceFacts(long uptime, boolean leader, String version) {
+public record InstanceFacts(long uptime, boolean leader, String version, String starter) {
 
 	/**
 	 * The registered name that responds with the facts.
@@ -25,16 +26,19 @@ public record InstanceFacts(long uptime, boolean leader, String version) {
 
 	public InstanceFacts {
 		version = version.substring(0, Math.min(version.length(), MAX_VERSION_LENGTH));
+		starter = starter.substring(0, Math.min(starter.length(), MAX_VERSION_LENGTH));
 	}
 
 	public List<Object> toMessage() {
-		return List.of(this.uptime, this.leader, this.version);
+		return List.of(this.uptime, this.leader, this.version, this.starter);
 	}
 
 	static @Nullable InstanceFacts read(@Nullable Object message) {
 		return (message instanceof List<?> list && list.size() >= 3 && list.get(0) instanceof Number uptime
 				&& list.get(1) instanceof Boolean leader && list.get(2) instanceof String version)
-						? new InstanceFacts(uptime.longValue(), leader, version) : null;
+						? new InstanceFacts(uptime.longValue(), leader, version,
+								(list.size() > 3 && list.get(3) instanceof String starter) ? starter : "before 0.8.0")
+						: null;
 	}
 
 }

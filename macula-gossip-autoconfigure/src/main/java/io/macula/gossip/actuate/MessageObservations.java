@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * {@code cancelled}, {@code refused}, {@code error} or the lower-case reason of a
  * {@link CallException}. The high-cardinality key is {@code node}. Thread-safe.
  */
-public class MessageObservations implements MessageObserver {
+public final class MessageObservations implements MessageObserver {
 
 	private static final String CALL = "macula.gossip.call";
 
@@ -50,14 +50,6 @@ public class MessageObservations implements MessageObserver {
 
 	private final Set<String> handled = ConcurrentHashMap.newKeySet();
 
-	/**
-	 * Create an observer.
-	 * @param registry the registry that records the observations
-	 */
-	public MessageObservations(ObservationRegistry registry) {
-		this(() -> registry);
-	}
-
 	private MessageObservations(Supplier<ObservationRegistry> registry) {
 		this.registry = registry;
 	}
@@ -66,7 +58,6 @@ public class MessageObservations implements MessageObserver {
 	 * Create an observer whose registry need not exist yet.
 	 * @param registry returns the registry; called for each observation
 	 * @return the observer
-	 * @since 0.7.6
 	 */
 	public static MessageObservations of(Supplier<ObservationRegistry> registry) {
 		return new MessageObservations(registry);

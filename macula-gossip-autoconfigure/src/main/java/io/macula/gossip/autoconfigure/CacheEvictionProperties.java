@@ -3,8 +3,6 @@ package io.macula.gossip.autoconfigure;
 import java.util.ArrayList;
 import java.util.List;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * Configuration properties for cache eviction across instances.
  */
@@ -18,10 +16,9 @@ public class CacheEvictionProperties {
 
 	/**
 	 * Whether evictions that code makes directly on a Cache reach the other instances.
-	 * This wraps the cache manager beans. If not set, a warning names the beans that may
-	 * make such evictions.
+	 * This wraps the cache manager beans.
 	 */
-	private @Nullable Boolean directEvictions;
+	private boolean directEvictions = true;
 
 	public List<String> getNames() {
 		return this.names;
@@ -31,21 +28,11 @@ public class CacheEvictionProperties {
 		this.names = names;
 	}
 
-	/**
-	 * Return whether direct evictions are sent.
-	 * @return the value, or {@code null} if it is not set
-	 * @since 0.4.0
-	 */
-	public @Nullable Boolean getDirectEvictions() {
+	public boolean isDirectEvictions() {
 		return this.directEvictions;
 	}
 
-	/**
-	 * Set whether direct evictions are sent.
-	 * @param directEvictions the value
-	 * @since 0.4.0
-	 */
-	public void setDirectEvictions(@Nullable Boolean directEvictions) {
+	public void setDirectEvictions(boolean directEvictions) {
 		this.directEvictions = directEvictions;
 	}
 

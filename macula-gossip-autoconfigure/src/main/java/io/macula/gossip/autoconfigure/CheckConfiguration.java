@@ -3,9 +3,9 @@ package io.macula.gossip.autoconfigure;
 import java.util.Map;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.autoconfigure.binding.MissingKey;
 import io.macula.gossip.autoconfigure.binding.PropertyChecks;
 import io.macula.gossip.autoconfigure.binding.RefreshCheck;
-import io.macula.gossip.autoconfigure.check.EarlyCreationCheck;
 import io.macula.gossip.autoconfigure.check.NoWebServerAdvice;
 import io.macula.gossip.autoconfigure.check.PreferredNetworkCheck;
 import io.macula.gossip.autoconfigure.check.StandaloneCheck;
@@ -19,6 +19,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
@@ -26,6 +27,7 @@ import org.springframework.core.env.Environment;
 /**
  * The checks of the properties and of the application's set-up.
  */
+@Import(EarlyBinding.class)
 class CheckConfiguration {
 
 	@Bean
@@ -34,13 +36,13 @@ class CheckConfiguration {
 	}
 
 	@Bean
-	static BuilderPart gossipEarlyCreationCheck(ListableBeanFactory beans, Environment environment) {
-		return (builder) -> Advisory.check("the binding of the properties", () -> {
-			// An application with a properties bean of its own may have filled it
-			if (beans.getBeanNamesForType(GossipProperties.class, true, false).length == 1) {
-				EarlyCreationCheck.run(beans, environment);
-			}
-		});
+	static EarlyBinding gossipEarlyBinding(Environment environment) {
+		return new EarlyBinding(environment);
+	}
+
+	@Bean
+	static BuilderPart gossipMissingKeyCheck(ConfigurableEnvironment environment) {
+		return (builder) -> MissingKey.guard(builder, GossipProperties.class, environment);
 	}
 
 	/**

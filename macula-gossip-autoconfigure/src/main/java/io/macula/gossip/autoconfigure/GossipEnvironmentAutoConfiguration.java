@@ -9,8 +9,6 @@ import org.springframework.context.annotation.Import;
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that checks the environment
  * variables. It has no condition, because an empty variable can disable the starter.
- *
- * @since 0.7.1
  */
 @AutoConfiguration
 @Import(EmptyVariables.class)

@@ -47,9 +47,7 @@ public final class GossipMetricsAutoConfiguration {
 
 	@Bean
 	MeterBinder gossipBroadcastMetrics(ObjectProvider<Broadcast> broadcasts) {
-		return (registry) -> broadcasts.stream()
-			.forEach((broadcast) -> BroadcastMetrics.bind(registry, broadcast.cluster(), broadcast.channel().label(),
-					broadcast.statistics()));
+		return (registry) -> broadcasts.stream().forEach((broadcast) -> BroadcastMetrics.bind(registry, broadcast));
 	}
 
 	@Bean
@@ -82,8 +80,6 @@ public final class GossipMetricsAutoConfiguration {
 			.forEach((outcome, count) -> FunctionCounter.builder("macula.gossip.leader.runs", runs, count)
 				.description("Runs of @LeaderOnly methods on this instance")
 				.tags("cluster", String.valueOf(service.getCluster()), "method", runs.job(), "outcome", outcome)
-				// Deprecated, because Prometheus has a label of that name
-				.tag("job", runs.job())
 				.register(registry)))));
 	}
 

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.BeanUtils;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.DeprecatedConfigurationProperty;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
 
 /**
@@ -152,11 +151,12 @@ public class GossipProperties {
 	private Map<String, String> metadata = new LinkedHashMap<>();
 
 	/**
-	 * Whether service discovery, events, caches, the leader and Hazelcast use nodes on
-	 * other machines although the cluster has no secret or cookie. Any host on the
-	 * network can then receive this application's requests and events.
+	 * Whether to trust nodes on other machines although the cluster has no secret or
+	 * cookie. Any host on the network can then call handlers, and receive requests and
+	 * events. If not set, they are not trusted, and a feature that needs all instances
+	 * does not start; false says that all instances share one machine.
 	 */
-	private boolean trustOpenCluster;
+	private @Nullable Boolean trustOpenCluster;
 
 	@NestedConfigurationProperty
 	private final DistributionProperties distribution = new DistributionProperties();
@@ -201,7 +201,6 @@ public class GossipProperties {
 	/**
 	 * Return whether the application runs as a cluster of one.
 	 * @return the value
-	 * @since 0.5.0
 	 */
 	public boolean isStandalone() {
 		return this.standalone;
@@ -210,7 +209,6 @@ public class GossipProperties {
 	/**
 	 * Set whether the application runs as a cluster of one.
 	 * @param standalone the value
-	 * @since 0.5.0
 	 */
 	public void setStandalone(boolean standalone) {
 		this.standalone = standalone;
@@ -372,7 +370,6 @@ public class GossipProperties {
 	 * Copy the timeouts for failure detection. The {@code configprops} endpoint omits a
 	 * group from another package unless it has a setter.
 	 * @param failureDetection the timeouts
-	 * @since 0.7.5
 	 */
 	public void setFailureDetection(FailureDetectionSettings failureDetection) {
 		BeanUtils.copyProperties(failureDetection, this.failureDetection);
@@ -411,11 +408,11 @@ public class GossipProperties {
 		return this.health;
 	}
 
-	public boolean isTrustOpenCluster() {
+	public @Nullable Boolean getTrustOpenCluster() {
 		return this.trustOpenCluster;
 	}
 
-	public void setTrustOpenCluster(boolean trustOpenCluster) {
+	public void setTrustOpenCluster(@Nullable Boolean trustOpenCluster) {
 		this.trustOpenCluster = trustOpenCluster;
 	}
 
@@ -583,18 +580,6 @@ public class GossipProperties {
 
 		public void setMinimumNodes(int minimumNodes) {
 			this.minimumNodes = minimumNodes;
-		}
-
-		@Deprecated(since = "0.1.0")
-		@DeprecatedConfigurationProperty(replacement = "macula.gossip.health.minimum-nodes", since = "0.1.0",
-				reason = "Renamed because 'peer' now means only a host that receives announcements by unicast.")
-		public int getMinimumPeers() {
-			return this.minimumNodes;
-		}
-
-		@Deprecated(since = "0.1.0")
-		public void setMinimumPeers(int minimumPeers) {
-			this.minimumNodes = minimumPeers;
 		}
 
 	}

@@ -31,8 +31,11 @@ final class PropertyMapping {
 			.failureDetection(properties.getFailureDetection())
 			.connectionMode(properties.getConnectionMode())
 			.protocol(properties.getProtocol())
-			.links(properties.getDistribution())
-			.trustOpenCluster(properties.isTrustOpenCluster());
+			.links(properties.getDistribution());
+		Boolean trust = properties.getTrustOpenCluster();
+		if (trust != null) {
+			builder.trustOpenCluster(trust);
+		}
 	}
 
 }

@@ -4,11 +4,10 @@ import java.time.Duration;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.IntegerTerm;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
-import io.macula.gossip.etf.TupleTerm;
+import io.macula.gossip.message.AbstractFormat;
 import io.macula.gossip.support.ProcessDirectory;
 
 /**
@@ -46,48 +45,30 @@ final class DisconnectTimers {
 		long millis = Math.min(Math.max(directory.failureDetectionTime().toMillis(), MIN_TIMEOUT.toMillis()),
 				MAX_TIMEOUT.toMillis());
 		Term name = ownName();
-		Term anyMessage = form("clause", ListTerm.of(form("var", AtomTerm.of("_"))), ListTerm.EMPTY,
-				ListTerm.of(atom("ok")));
-		Term isCurrent = form("op", AtomTerm.of("=:="), call("whereis", name), call("self"));
-		evaluate(node, form("catch", call("unregister", name)), form("catch", call("register", name, call("self"))),
-				call("monitor_node", name, atom("true")),
-				form("receive", ListTerm.of(anyMessage), form("integer", IntegerTerm.of(millis)),
-						ListTerm.of(form("op", AtomTerm.of("andalso"), isCurrent, call("disconnect_node", name)))));
+		Term isCurrent = AbstractFormat.operator("=:=", AbstractFormat.call("whereis", name),
+				AbstractFormat.call("self"));
+		Term disconnect = AbstractFormat.operator("andalso", isCurrent, AbstractFormat.call("disconnect_node", name));
+		evaluate(node, unregister(),
+				AbstractFormat.form("catch", AbstractFormat.call("register", name, AbstractFormat.call("self"))),
+				AbstractFormat.call("monitor_node", name, AbstractFormat.atom("true")),
+				AbstractFormat.form("receive", AbstractFormat.anyMessage(),
+						AbstractFormat.form("integer", IntegerTerm.of(millis)), ListTerm.of(disconnect)));
 	}
 
 	void cancel(NodeName node) {
-		evaluate(node, form("catch", call("unregister", ownName())));
+		evaluate(node, unregister());
+	}
+
+	private Term unregister() {
+		return AbstractFormat.form("catch", AbstractFormat.call("unregister", ownName()));
 	}
 
 	private Term ownName() {
-		return atom(String.valueOf(this.cluster.getNodeName()));
+		return AbstractFormat.atom(String.valueOf(this.cluster.getNodeName()));
 	}
 
 	private void evaluate(NodeName node, Term... expressions) {
-		this.cluster.getMessenger()
-			.cast(node, "rex",
-					TupleTerm.of(AtomTerm.of("cast"), AtomTerm.of("erl_eval"), AtomTerm.of("expr"),
-							ListTerm.of(form("block", ListTerm.of(expressions)), ListTerm.EMPTY, AtomTerm.of("none")),
-							AtomTerm.of("user")));
-	}
-
-	private static Term call(String function, Term... arguments) {
-		return form("call", form("remote", atom("erlang"), atom(function)), ListTerm.of(arguments));
-	}
-
-	private static Term atom(String name) {
-		return form("atom", AtomTerm.of(name));
-	}
-
-	/**
-	 * Source: ERTS User's Guide, "The Abstract Format".
-	 */
-	private static Term form(String kind, Term... parts) {
-		Term[] elements = new Term[parts.length + 2];
-		elements[0] = AtomTerm.of(kind);
-		elements[1] = IntegerTerm.of(0);
-		System.arraycopy(parts, 0, elements, 2, parts.length);
-		return TupleTerm.of(elements);
+		this.cluster.getMessenger().cast(node, AbstractFormat.RPC_SERVER, AbstractFormat.evaluation(expressions));
 	}
 
 }

@@ -14,6 +14,18 @@ import org.springframework.core.ParameterizedTypeReference;
  * the other node, so do not take them from a user's input. Cancelling or completing a
  * returned future ends its call, but a function that has been sent keeps running.
  * Thread-safe.
+ * <p>
+ * During start-up, a call waits for the link to its node within its timeout. Later, a
+ * call to a missing node fails at once. A module name that starts with a capital is an
+ * Elixir module.
+ * <p>
+ * An association that is not loaded is read as {@code null}, and a {@code NaiveDateTime}
+ * that is declared as {@code Instant} is read as UTC. A charlist can be read as a string,
+ * and a {@code MapSet} as a set. A field {@code addressLine1} is read from
+ * {@code address_line_1} or {@code address_line1}, and written as the latter. Use
+ * {@code JsonProperty} to change that, or to give an enum constant the value of an
+ * {@code Ecto.Enum}. With your own message converter, every component of a record is
+ * sent. Broadcasts convert their values in the same way.
  */
 public interface ErlangRpc {
 

@@ -18,7 +18,6 @@ import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
-import io.macula.gossip.support.ChecksSenders;
 import io.macula.gossip.support.ProcessDirectory;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * A scope greets only visible nodes, and only when it or the node starts. So this node
  * greets BEAM nodes in every round, which also finds a scope that has restarted.
  */
-final class PgScope implements GossipMessageHandler, ChecksSenders {
+final class PgScope implements GossipMessageHandler {
 
 	static final String NAME = "Elixir.Phoenix.PubSub";
 

@@ -10,6 +10,18 @@ import org.jspecify.annotations.Nullable;
  * listeners} of other JVM nodes. As in Phoenix, delivery is not confirmed. In this node's
  * first intervals, a broadcast is also held for the nodes that link later. A record or
  * other object becomes a map with atom keys in snake case. Thread-safe; no method blocks.
+ * <p>
+ * Up to 8 MiB of broadcasts are held, and a shutdown waits for them. A broadcast that
+ * reaches no Elixir node is logged and counted as {@code unreachable}. A node that
+ * returns is linked within two intervals, and its PubSub is joined within a second after
+ * it starts. A push sends a {@code BigDecimal} as a string, and a binary push needs
+ * clients with version 2 of the channel protocol.
+ * <p>
+ * Each listener has its own thread and queue. The queues share a sixth of the heap, at
+ * most 64 MiB, and one can take half of that. A message that finds the queue full,
+ * exceeds the memory limit or does not fit the parameter is logged, and counted in
+ * {@code macula.gossip.broadcasts}. An application without listeners receives no
+ * broadcasts.
  */
 public interface PhoenixPubSub {
 

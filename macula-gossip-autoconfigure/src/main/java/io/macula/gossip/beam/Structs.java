@@ -133,6 +133,8 @@ final class Structs {
 
 	private static String part(MapTerm struct, String prefix, String name, String suffix) {
 		Object value = field(struct, name).toJava();
+		Assert.isTrue(value == null || value instanceof String || value instanceof Long,
+				() -> "The " + name + " of a URI must be a string or a small integer");
 		return (value != null) ? prefix + value + suffix : "";
 	}
 

@@ -154,7 +154,8 @@ final class Subscription {
 		catch (RuntimeException | Error ex) {
 			long now = System.nanoTime();
 			if (this.failures.allows(now)) {
-				logger.error("The listener of '%s' failed%s".formatted(this.pattern, this.failures.acquire(now)), ex);
+				logger.error("The listener of '%s' failed%s".formatted(this.pattern, this.failures.acquire(now)),
+						LogText.sanitizeMessages(ex));
 			}
 			else {
 				this.failures.suppress();

@@ -11,7 +11,6 @@ import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
-import io.macula.gossip.support.ChecksSenders;
 import io.macula.gossip.support.InlineMessageHandler;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * subscriptions. Phoenix forwards every topic, so they are filtered on the link's reader
  * thread, before they take room in a queue. Thread-safe.
  */
-final class Subscriptions implements InlineMessageHandler, ChecksSenders {
+final class Subscriptions implements InlineMessageHandler {
 
 	static final AtomTerm FORWARD = AtomTerm.of("forward_to_local");
 
@@ -48,6 +47,11 @@ final class Subscriptions implements InlineMessageHandler, ChecksSenders {
 		this.statistics.discarded(Statistics.Result.MISSED, sender.value(),
 				"Dropping a Phoenix broadcast from %s: %s. The meter macula.gossip.broadcasts counts them. Broadcast less at once, or raise the heap size or macula.gossip.distribution.max-message-size."
 					.formatted(sender, why));
+	}
+
+	@Override
+	public void refused() {
+		this.statistics.count(Statistics.Result.REFUSED, 1);
 	}
 
 	@Override

@@ -19,7 +19,7 @@ public record Audience(boolean all, String application) {
 	public static final Audience ALL = new Audience(true, "");
 
 	public static Audience of(@Nullable String application) {
-		return new Audience(false, (application != null) ? application.toLowerCase(Locale.ROOT) : "");
+		return new Audience(false, (application != null) ? application.strip().toLowerCase(Locale.ROOT) : "");
 	}
 
 	public boolean includes(@Nullable String application) {

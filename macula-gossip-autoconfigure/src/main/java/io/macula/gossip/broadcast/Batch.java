@@ -12,7 +12,7 @@ import java.util.List;
  * @param last the number up to which the sender will send nothing more
  * @param entries the items, in order
  */
-public record Batch(long stream, long confirmed, long last, List<Entry> entries) {
+record Batch(long stream, long confirmed, long last, List<Entry> entries) {
 
 	/**
 	 * An item and its number.
@@ -20,7 +20,7 @@ public record Batch(long stream, long confirmed, long last, List<Entry> entries)
 	 * @param sequence the number, from 1
 	 * @param item the item
 	 */
-	public record Entry(long sequence, Item item) {
+	record Entry(long sequence, Item item) {
 	}
 
 }

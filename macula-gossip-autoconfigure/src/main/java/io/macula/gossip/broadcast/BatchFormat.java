@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.etf.AtomTerm;
@@ -14,16 +15,17 @@ import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.support.DeferredConverter;
+import io.macula.gossip.support.JsonLimits;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
 /**
  * Writes and reads batches. A packed batch is
- * <code>{batch, Stream, Confirmed, First, Last, [Item]}</code>. Nodes that do not take it
- * get a map with the binary keys {@code stream}, {@code confirmed}, {@code last} and
- * {@code events}. There, an event is <code>{Sequence, Name, Payload, Headers}</code> for
- * JVM nodes, and a map with {@code name} and {@code data} for BEAM nodes.
+ * <code>{batch, Stream, Confirmed, First, Last, [Item]}</code>. BEAM nodes, and a node
+ * whose kind is not known yet, get a map with the binary keys {@code stream},
+ * {@code confirmed}, {@code last} and {@code events}. There, an event is a map with
+ * {@code name} and {@code data}.
  *
  * @see PackedItem
  * @see Confirmation
@@ -32,38 +34,53 @@ public final class BatchFormat {
 
 	private static final AtomTerm PACKED = AtomTerm.of("batch");
 
+	private static final String TOO_LARGE = "an event exceeds 1 MiB as JSON. Send an identifier instead, and let the receivers load the data.";
+
+	private static final long MAX_BATCH_BYTES = Runtime.getRuntime().maxMemory() / 4;
+
 	private final @Nullable GossipMessageConverter converter;
 
-	public BatchFormat(@Nullable GossipMessageConverter converter) {
+	BatchFormat(@Nullable GossipMessageConverter converter) {
 		this.converter = converter;
 	}
 
 	Term write(PackedBatch batch, ReceiverKind kind) {
-		if (kind != ReceiverKind.STREAMING) {
-			return write(batch.unpack(), kind == ReceiverKind.OLDER_JVM);
-		}
+		return (kind == ReceiverKind.STREAMING) ? packed(batch) : map(batch.unpack());
+	}
+
+	/**
+	 * Return a message for a JVM node with one item that has no number.
+	 */
+	public static Term single(Item item) {
+		return packed(new PackedBatch(0, 0, 0, 0, List.of(PackedItem.of(item).binary())));
+	}
+
+	private static Term packed(PackedBatch batch) {
 		return TupleTerm.of(PACKED, IntegerTerm.of(batch.stream()), IntegerTerm.of(batch.confirmed()),
 				IntegerTerm.of(batch.first()), IntegerTerm.of(batch.last()), ListTerm.of(batch.items()));
 	}
 
-	public Term write(Batch batch, boolean forJvm) {
+	private Term map(Batch batch) {
 		List<Term> events = new ArrayList<>(batch.entries().size());
 		for (Batch.Entry entry : batch.entries()) {
 			Item item = entry.item();
-			events.add(forJvm ? TupleTerm.of(IntegerTerm.of(entry.sequence()), BinaryTerm.ofUtf8(item.name()),
-					BinaryTerm.wrap(item.payload()), item.headers().isEmpty() ? MapTerm.EMPTY : Term.of(item.headers()))
-					: Term.of(Map.of("sequence", entry.sequence(), "name", item.name(), "data",
-							Term.of(converter().read(item.payload(), Object.class)), "headers", item.headers())));
+			events.add(Term.of(Map.of("sequence", entry.sequence(), "name", item.name(), "data", data(item), "headers",
+					item.headers())));
 		}
 		return Term.of(Map.of("stream", batch.stream(), "confirmed", batch.confirmed(), "last", batch.last(), "events",
 				ListTerm.of(events)));
 	}
 
+	Term data(Item item) {
+		return Term.of(converter().read(item.payload(), Object.class));
+	}
+
 	/**
 	 * Read a batch, or a single event of a BEAM node.
+	 * @param refused receives the failure of each event that is left out of the batch
 	 * @throws RuntimeException if the term is neither
 	 */
-	Batch read(@Nullable Term term) {
+	Batch read(@Nullable Term term, Consumer<RuntimeException> refused) {
 		if (term instanceof TupleTerm tuple && tuple.size() >= 6 && tuple.get(0).equals(PACKED)
 				&& tuple.get(5) instanceof ListTerm items) {
 			return new PackedBatch(number(tuple.get(1)), number(tuple.get(2)), number(tuple.get(3)),
@@ -74,8 +91,20 @@ public final class BatchFormat {
 			throw new IllegalArgumentException("the message is not a map");
 		}
 		List<Term> events = (get(map, "events") instanceof ListTerm list) ? list.elements() : List.of(map);
-		return new Batch(number(get(map, "stream")), number(get(map, "confirmed")), number(get(map, "last")),
-				events.stream().map(this::entry).toList());
+		List<Batch.Entry> entries = new ArrayList<>(events.size());
+		long size = 0;
+		for (Term event : events) {
+			try {
+				Assert.isTrue(size <= MAX_BATCH_BYTES, "its events take more than a quarter of the heap as JSON");
+				Batch.Entry entry = entry(event);
+				size += entry.item().payload().length;
+				entries.add(entry);
+			}
+			catch (RuntimeException ex) {
+				refused.accept(ex);
+			}
+		}
+		return new Batch(number(get(map, "stream")), number(get(map, "confirmed")), number(get(map, "last")), entries);
 	}
 
 	/**
@@ -83,7 +112,8 @@ public final class BatchFormat {
 	 */
 	@Nullable Batch readFromJvm(@Nullable Term term) {
 		return (term instanceof TupleTerm || (term instanceof MapTerm map && get(map, "events") instanceof ListTerm list
-				&& list.elements().stream().allMatch(TupleTerm.class::isInstance))) ? read(term) : null;
+				&& list.elements().isEmpty())) ? read(term, (failure) -> {
+				}) : null;
 	}
 
 	private static BinaryTerm binary(Term term) {
@@ -94,22 +124,28 @@ public final class BatchFormat {
 	}
 
 	private Batch.Entry entry(Term term) {
-		if (term instanceof TupleTerm tuple && tuple.size() >= 4 && tuple.get(2) instanceof BinaryTerm payload) {
-			return new Batch.Entry(number(tuple.get(0)),
-					new Item(text(tuple.get(1)), payload.bytes(), headers(tuple.get(3))));
-		}
 		if (term instanceof MapTerm map && get(map, "data") instanceof MapTerm data) {
 			return new Batch.Entry(number(get(map, "sequence")),
-					new Item(text(get(map, "name")), converter().write(data.toJava()), headers(get(map, "headers"))));
+					new Item(text(get(map, "name")), json(data), headers(get(map, "headers"))));
 		}
 		throw new IllegalArgumentException("an event needs a 'name', and a map as its 'data'");
 	}
 
+	private byte[] json(MapTerm data) {
+		Object value = data.toJava();
+		Assert.isTrue(!JsonLimits.exceeds(value, Item.MAX_PAYLOAD_BYTES), TOO_LARGE);
+		byte[] json = converter().write(value);
+		Assert.isTrue(json.length <= Item.MAX_PAYLOAD_BYTES, TOO_LARGE);
+		return json;
+	}
+
 	/**
-	 * Return the response of a node that takes a call for each batch.
+	 * Return the response of a JVM node that confirms every item.
 	 */
-	public static Term response(int accepted) {
-		return Confirmation.write(accepted);
+	public static Term confirmationOfAll() {
+		SequenceRanges all = new SequenceRanges();
+		all.add(1, Long.MAX_VALUE);
+		return Confirmation.write(Integer.MAX_VALUE, all.toTerm());
 	}
 
 	private GossipMessageConverter converter() {

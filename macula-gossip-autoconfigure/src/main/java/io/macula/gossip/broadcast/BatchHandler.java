@@ -5,6 +5,7 @@ import java.util.function.BooleanSupplier;
 import io.macula.gossip.GossipMessage;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.support.InlineMessageHandler;
 import io.macula.gossip.support.LogText;
@@ -56,10 +57,15 @@ final class BatchHandler implements InlineMessageHandler {
 	}
 
 	@Override
+	public void refused() {
+		this.statistics.count(Statistics.Result.REFUSED, 1);
+	}
+
+	@Override
 	public Object handle(GossipMessage message) throws InterruptedException {
 		Batch batch = read(message);
 		if (batch == null) {
-			return Confirmation.write(0);
+			return Confirmation.write(0, ListTerm.EMPTY);
 		}
 		// The sender reports refused items as unreachable; no listener would get them
 		return confirmation(message, batch,
@@ -83,14 +89,17 @@ final class BatchHandler implements InlineMessageHandler {
 			return null;
 		}
 		try {
-			return this.format.read(message.body(Term.class));
+			return this.format.read(message.body(Term.class), (failure) -> unreadable(sender, failure));
 		}
 		catch (RuntimeException ex) {
-			this.statistics.discarded(Statistics.Result.UNREADABLE, sender.value(),
-					"Ignoring a message from %s to '%s': %s".formatted(sender, this.channel.process(),
-							LogText.sanitize(LogText.messageOf(ex))));
+			unreadable(sender, ex);
 			return null;
 		}
+	}
+
+	private void unreadable(NodeName sender, RuntimeException failure) {
+		this.statistics.discarded(Statistics.Result.UNREADABLE, sender.value(), "Ignoring a message from %s to '%s': %s"
+			.formatted(sender, this.channel.process(), LogText.sanitize(LogText.messageOf(failure))));
 	}
 
 }

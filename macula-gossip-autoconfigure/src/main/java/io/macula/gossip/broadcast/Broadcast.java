@@ -38,11 +38,6 @@ import org.springframework.util.unit.DataSize;
  */
 public final class Broadcast implements WarningSource, ApplicationContextAware, SmartLifecycle, DisposableBean {
 
-	/**
-	 * The largest payload, unless the maximum message size is smaller.
-	 */
-	private static final int MAX_PAYLOAD_BYTES = 1024 * 1024;
-
 	private static final int ENVELOPE_BYTES = 8 * 1024;
 
 	private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(2);
@@ -73,6 +68,10 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 
 	private final Joining joining;
 
+	private final EventOrder order;
+
+	private final long stream = Outbox.newStream();
+
 	private volatile @Nullable Receiver receiver;
 
 	private volatile @Nullable Inbox inbox;
@@ -88,15 +87,16 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 		this.cluster = cluster;
 		this.channel = channel;
 		this.policy = policy;
-		this.maxPayloadBytes = (int) Math.min(MAX_PAYLOAD_BYTES, maxMessageSize.toBytes() - ENVELOPE_BYTES);
+		this.maxPayloadBytes = (int) Math.min(Item.MAX_PAYLOAD_BYTES, maxMessageSize.toBytes() - ENVELOPE_BYTES);
 		this.format = new BatchFormat(converter);
 		this.timer = new ChannelTimer(channel);
 		BatchSender sender = new BatchSender(cluster, channel.process(), this.format);
-		this.destinations = new Destinations(cluster, (node) -> new Outbox(node, sender, this.timer, System::nanoTime),
-				policy.has(ChannelPolicy.Option.COUNTS_EARLIER_ITEMS),
-				() -> this.statistics.warn("early", "",
-						"Too much was published on the channel '%s' while this node is joining. Nodes that connect later miss the rest, and are told so. Wait for a future every few hundred events."
-							.formatted(channel.label())));
+		boolean counts = policy.has(ChannelPolicy.Option.COUNTS_EARLIER_ITEMS);
+		this.order = new EventOrder(cluster, this.timer, this.statistics);
+		this.destinations = new Destinations(cluster, (node) -> new Outbox(node, counts ? this.stream : Outbox
+			.newStream(), sender, this.timer, System::nanoTime), counts, () -> this.statistics.warn("early", "",
+					"Too much was published on the channel '%s' while this node is joining. Nodes that connect later miss the rest, and are told so. Wait for a future every few hundred events."
+						.formatted(channel.label())));
 		this.joining = new Joining(cluster, this.destinations, this.timer, () -> this.statistics.warn("unjoined", "",
 				"This node's %s reached no other node, because none of its peers has responded. Check macula.gossip.peers. If this node may run alone, list it there too."
 					.formatted(policy.items())));
@@ -133,7 +133,9 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 		this.statistics.count(Statistics.Result.PUBLISHED, 1);
 		Receipt receipt = new Receipt(this.statistics);
 		Joining.Hold hold = this.joining.hold();
-		this.destinations.offer(PackedItem.of(item), audience, receipt, hold).forEach(Outbox::send);
+		this.order.offer(item, audience,
+				(ordered) -> this.destinations.offer(PackedItem.of(ordered), audience, receipt, hold)
+					.forEach(Outbox::send));
 		if (hold != Joining.Hold.NO) {
 			this.joining.held();
 		}
@@ -198,7 +200,10 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 		if (inbox == null || this.thread.isShutdown()) {
 			handler.run();
 		}
-		else if (!inbox.acceptOwn(self, item, handler)) {
+		else if (!inbox.acceptOwn(self, item, () -> {
+			this.order.awaitOwn();
+			handler.run();
+		})) {
 			this.statistics.warn("full", item.name(),
 					"%s did not reach the local listeners, because their queue is full. Move slow work out of the listeners."
 						.formatted(describe(item)));
@@ -215,8 +220,45 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 					.formatted(item.name(), item.payload().length, this.maxPayloadBytes));
 	}
 
+	/**
+	 * Check that the BEAM nodes of an audience can take an item.
+	 * @throws IllegalArgumentException if it has a number that would be rounded
+	 */
+	public void checkForBeamNodes(Item item, Audience audience) {
+		if (this.destinations.includesBeamReceiver(audience)) {
+			this.format.data(item);
+		}
+	}
+
 	public Channel channel() {
 		return this.channel;
+	}
+
+	public EventOrder order() {
+		return this.order;
+	}
+
+	/**
+	 * Return how many items have been sent.
+	 */
+	public long count() {
+		return this.destinations.count();
+	}
+
+	/**
+	 * Return the position after the last item, on a channel with one audience that counts
+	 * earlier items.
+	 */
+	public Position position(Audience audience) {
+		return new Position(this.stream, count(), audience.application());
+	}
+
+	/**
+	 * Return how many items wait for the receiver.
+	 */
+	public int waiting() {
+		Inbox inbox = this.inbox;
+		return (inbox != null) ? inbox.waiting() : 0;
 	}
 
 	public GossipClusterService cluster() {

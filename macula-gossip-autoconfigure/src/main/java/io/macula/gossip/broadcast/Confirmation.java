@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node's response to a batch. A JVM node responds with
- * <code>#{accepted => Count}</code>, the number of leading items that it queued. If it
- * takes packed batches, it adds <code>received => [{First, Last}]</code>, which also
- * covers earlier batches. Any other response is a BEAM node's, and accepts all.
+ * <code>#{accepted => Count}</code>, the number of leading items that it queued. For a
+ * batch with numbers, it adds <code>received => [{First, Last}]</code>, which also covers
+ * earlier batches. Any other response is a BEAM node's, and accepts all.
  *
  * @param kind what the response shows about the node
  * @param received the numbers of the items that the node queued
@@ -36,9 +36,11 @@ record Confirmation(ReceiverKind kind, SequenceRanges received) {
 		if (!(response instanceof MapTerm map && map.get(ACCEPTED) instanceof IntegerTerm accepted)) {
 			return ofLeading(ReceiverKind.BEAM, batch, batch.items().size());
 		}
-		return (map.get(RECEIVED) instanceof ListTerm received)
-				? new Confirmation(ReceiverKind.STREAMING, SequenceRanges.of(received))
-				: ofLeading(ReceiverKind.OLDER_JVM, batch, BatchFormat.number(accepted));
+		if (map.get(RECEIVED) instanceof ListTerm received) {
+			return new Confirmation(ReceiverKind.STREAMING, SequenceRanges.of(received));
+		}
+		// Read for one more release: the baseline's refusal has no ranges
+		return ofLeading(ReceiverKind.STREAMING, batch, BatchFormat.number(accepted));
 	}
 
 	private static Confirmation ofLeading(ReceiverKind kind, PackedBatch batch, long count) {

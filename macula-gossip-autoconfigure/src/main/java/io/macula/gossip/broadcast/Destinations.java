@@ -10,6 +10,7 @@ import java.util.function.Function;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.support.ProcessDirectory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,10 @@ final class Destinations {
 
 	private List<GossipNode> nodes = List.of();
 
+	private volatile long count;
+
+	private volatile List<GossipNode> withoutBeamNodes = List.of();
+
 	Destinations(GossipClusterService cluster, Function<NodeName, Outbox> outboxes, boolean countsEarlierItems,
 			Runnable overflowed) {
 		this.overflowed = overflowed;
@@ -67,6 +72,7 @@ final class Destinations {
 			this.overflowed.run();
 		}
 		this.published.merge(audience, 1L, Long::sum);
+		this.count++;
 		List<Outbox> offered = new ArrayList<>(this.connected.size());
 		this.connected.forEach((node, destination) -> {
 			if (audience.includes(destination.application)) {
@@ -89,6 +95,31 @@ final class Destinations {
 
 	synchronized boolean isHolding() {
 		return !this.held.isEmpty();
+	}
+
+	long count() {
+		return this.count;
+	}
+
+	/**
+	 * Return whether an audience has a BEAM node that is not known to lack the channel's
+	 * process.
+	 */
+	boolean includesBeamReceiver(Audience audience) {
+		List<GossipNode> current = this.cluster.getTrustedNodes();
+		if (current == this.withoutBeamNodes || !(this.cluster.getMessenger() instanceof ProcessDirectory directory)) {
+			return false;
+		}
+		List<GossipNode> beamNodes = current.stream().filter((node) -> directory.isBeamNode(node.name())).toList();
+		if (beamNodes.isEmpty()) {
+			this.withoutBeamNodes = current;
+		}
+		return beamNodes.stream().anyMatch((node) -> audience.includes(node.application()) && !isFailing(node.name()));
+	}
+
+	private synchronized boolean isFailing(NodeName node) {
+		Destination destination = this.connected.get(node);
+		return destination != null && destination.outbox.isFailing();
 	}
 
 	synchronized List<Receipt> takeReceipts(boolean onlyOfFoundAudiences) {
@@ -167,6 +198,9 @@ final class Destinations {
 		Destination destination = this.departed.remove(node.name());
 		if (destination != null) {
 			destination.outbox.connected(publishedFor(destination.application) - destination.publishedBefore);
+			if (this.countsEarlierItems) {
+				destination.outbox.repeatPosition();
+			}
 		}
 		else {
 			destination = new Destination(this.outboxes.apply(node.name()));

@@ -16,6 +16,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.support.ListenerWatch;
+import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -119,6 +120,10 @@ final class Inbox {
 		sender.last = Math.max(sender.last, batch.last());
 		sender.received.removeUpTo(batch.confirmed());
 		this.statistics.count(Statistics.Result.RECEIVED, accepted);
+		if (this.receiver instanceof Receiver.Positioned positioned && sender.stream != 0) {
+			long last = sender.last;
+			add(0, () -> positioned.reached(node, sender.stream, last));
+		}
 	}
 
 	/**
@@ -153,6 +158,10 @@ final class Inbox {
 		this.queue.forEach((task) -> this.bytes -= task.size());
 		this.queue.clear();
 		return items;
+	}
+
+	synchronized int waiting() {
+		return this.queue.size();
 	}
 
 	synchronized void disconnected(GossipNode node) {
@@ -230,7 +239,7 @@ final class Inbox {
 				this.watch.run(task.action());
 			}
 			catch (RuntimeException | Error ex) {
-				logger.error("A listener of a cluster event failed", ex);
+				logger.error("A listener of a cluster event failed", LogText.sanitizeMessages(ex));
 			}
 		}
 	}

@@ -12,6 +12,11 @@ import java.util.Map;
 public record Item(String name, byte[] payload, Map<String, String> headers) {
 
 	/**
+	 * The largest payload, unless the maximum message size is smaller.
+	 */
+	static final int MAX_PAYLOAD_BYTES = 1024 * 1024;
+
+	/**
 	 * Roughly what a queued item costs beside its content.
 	 */
 	private static final int OVERHEAD_BYTES = 160;

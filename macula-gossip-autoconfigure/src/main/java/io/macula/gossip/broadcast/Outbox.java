@@ -44,7 +44,7 @@ final class Outbox {
 
 	private final SendWindow window;
 
-	private final long stream = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+	private final long stream;
 
 	private final Deque<Waiting> queue = new ArrayDeque<>();
 
@@ -87,7 +87,8 @@ final class Outbox {
 
 	private long retryDelay = MIN_RETRY_NANOS;
 
-	Outbox(NodeName node, BatchSender sender, ChannelTimer timer, LongSupplier clock) {
+	Outbox(NodeName node, long stream, BatchSender sender, ChannelTimer timer, LongSupplier clock) {
+		this.stream = stream;
 		this.node = node;
 		this.sender = sender;
 		this.timer = timer;
@@ -116,6 +117,22 @@ final class Outbox {
 		this.last += missed;
 		this.failing = false;
 		this.kind = ReceiverKind.UNKNOWN;
+	}
+
+	/**
+	 * Tell the node the last number even if it has confirmed that, because it may have
+	 * restarted since.
+	 */
+	synchronized void repeatPosition() {
+		this.covered = Math.max(0, Math.min(this.covered, this.last - 1));
+	}
+
+	synchronized boolean isFailing() {
+		return this.failing;
+	}
+
+	static long newStream() {
+		return ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
 	}
 
 	/**

@@ -38,4 +38,16 @@ public interface Receiver {
 	default void awaitIdle(long deadline) throws InterruptedException {
 	}
 
+	/**
+	 * A receiver that follows each sender's {@link Position}.
+	 */
+	interface Positioned extends Receiver {
+
+		/**
+		 * A sender's items up to a number have been received, or reported as missed.
+		 */
+		void reached(NodeName sender, long stream, long count);
+
+	}
+
 }

@@ -16,11 +16,6 @@ enum ReceiverKind {
 	BEAM,
 
 	/**
-	 * It takes a call for each batch, with events as tuples.
-	 */
-	OLDER_JVM,
-
-	/**
 	 * It takes packed batches as plain messages too, and confirms them at the next call.
 	 */
 	STREAMING

@@ -6,6 +6,7 @@ import io.macula.gossip.support.OptionalClass;
 
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.core.Ordered;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -24,11 +25,11 @@ public final class Transactions {
 
 	/**
 	 * Run an action when the transaction ends, whatever its outcome, or at once if there
-	 * is none.
+	 * is none. It precedes the other callbacks, which may publish an event.
 	 * @return whether there is a transaction
 	 */
 	public static boolean afterCompletion(Runnable action) {
-		return afterCommit(action, action);
+		return register(action, action, Ordered.HIGHEST_PRECEDENCE);
 	}
 
 	/**
@@ -38,7 +39,18 @@ public final class Transactions {
 	 * @return whether there is a transaction
 	 */
 	public static boolean afterCommit(Runnable action, Runnable otherwise) {
-		if (PRESENT && Synchronization.register(action, otherwise)) {
+		return register(action, otherwise, Ordered.LOWEST_PRECEDENCE);
+	}
+
+	/**
+	 * Return whether the thread is bound to a transaction, which may have ended.
+	 */
+	public static boolean isActive() {
+		return PRESENT && TransactionSynchronizationManager.isActualTransactionActive();
+	}
+
+	private static boolean register(Runnable action, Runnable otherwise, int order) {
+		if (PRESENT && Synchronization.register(action, otherwise, order)) {
 			return true;
 		}
 		action.run();
@@ -74,19 +86,23 @@ public final class Transactions {
 
 		private final Runnable otherwise;
 
+		private final int order;
+
 		/** JTA can report the end on another thread. */
 		private volatile boolean committed;
 
-		private Synchronization(Runnable action, Runnable otherwise) {
+		private Synchronization(Runnable action, Runnable otherwise, int order) {
+			this.order = order;
 			this.action = action;
 			this.otherwise = otherwise;
 		}
 
-		static boolean register(Runnable action, Runnable otherwise) {
+		static boolean register(Runnable action, Runnable otherwise, int order) {
 			boolean active = TransactionSynchronizationManager.isSynchronizationActive()
 					&& TransactionSynchronizationManager.isActualTransactionActive();
 			if (active) {
-				TransactionSynchronizationManager.registerSynchronization(new Synchronization(action, otherwise));
+				TransactionSynchronizationManager
+					.registerSynchronization(new Synchronization(action, otherwise, order));
 			}
 			return active;
 		}
@@ -99,6 +115,11 @@ public final class Transactions {
 		static boolean isCompleted() {
 			return TransactionSynchronizationManager.isActualTransactionActive()
 					&& !TransactionSynchronizationManager.isSynchronizationActive();
+		}
+
+		@Override
+		public int getOrder() {
+			return this.order;
 		}
 
 		@Override

@@ -14,6 +14,7 @@ import io.macula.gossip.broadcast.Item;
 import io.macula.gossip.broadcast.Receiver;
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.json.Derived;
+import io.macula.gossip.json.ExactValues;
 import io.macula.gossip.json.JsonReader;
 import io.macula.gossip.json.NamingModule;
 import io.macula.gossip.support.CheckingConverter;
@@ -54,19 +55,6 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 	private final Supplier<Consumer<RemoteApplicationEvent>> consumer;
 
 	private final Environment environment;
-
-	/**
-	 * Create a bridge.
-	 * @param broadcast the channel
-	 * @param mapper the application's mapper
-	 * @param types the application's own event types
-	 * @param consumer returns what takes the events of other nodes
-	 * @param environment enables remote environment changes and shutdown
-	 */
-	public GossipBusBridge(Broadcast broadcast, JsonMapper mapper, Collection<Class<?>> types,
-			Supplier<Consumer<RemoteApplicationEvent>> consumer, Environment environment) {
-		this(broadcast, () -> mapper, types, consumer, environment);
-	}
 
 	/**
 	 * Create a bridge whose mapper need not exist yet.
@@ -110,6 +98,12 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 		String name = event.getClass().getSimpleName();
 		byte[] json = this.json.get().mapper().writeValueAsBytes(event);
 		this.json.get().types().check(event.getClass());
+		this.broadcast.order().send(() -> send(name, json), (release) -> {
+			// Nobody waits for a bus event
+		});
+	}
+
+	private void send(String name, byte[] json) {
 		this.broadcast.send(new Item(name, json), Audience.ALL)
 			.thenAccept((receipt) -> receipt.unreachable()
 				.forEach((node) -> this.broadcast.statistics()
@@ -120,6 +114,7 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 
 	@Override
 	public void received(NodeName sender, Item item) {
+		this.broadcast.order().await(sender, item);
 		RemoteApplicationEvent event = read(sender, item);
 		if (event != null && isAllowed(sender, event)) {
 			this.consumer.get().accept(event);
@@ -173,7 +168,7 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 		static Json of(JsonMapper applicationMapper, Collection<Class<?>> types) {
 			// The application's mapper may know more subtypes, and it shares them with
 			// its copies
-			JsonMapper mapper = JsonReader.keepingOffsets(applicationMapper)
+			JsonMapper mapper = ExactValues.of(applicationMapper)
 				.addModule(new NamingModule())
 				.subtypeResolver(new StdSubtypeResolver())
 				.registerSubtypes(acceptedTypes(types))

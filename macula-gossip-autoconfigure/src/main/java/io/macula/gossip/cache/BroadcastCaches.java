@@ -1,12 +1,11 @@
 package io.macula.gossip.cache;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -36,7 +35,7 @@ import org.springframework.util.Assert;
  * lost, all caches are cleared.
  */
 @Internal
-public final class BroadcastCaches implements Receiver, SmartInitializingSingleton, DisposableBean {
+public final class BroadcastCaches implements Receiver.Positioned, SmartInitializingSingleton, DisposableBean {
 
 	/**
 	 * A new node may have been running on the other side of a partition, and a node that
@@ -45,6 +44,12 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	 */
 	public static final ChannelPolicy POLICY = new ChannelPolicy("An eviction from the cache '%s'", "evictions",
 			Set.of(ChannelPolicy.Option.COUNTS_EARLIER_ITEMS, ChannelPolicy.Option.REPORTS_DISCONNECTS));
+
+	/**
+	 * The registered name that responds {@code true} once the caller's evictions have
+	 * been applied.
+	 */
+	public static final String FLUSH_PROCESS = "macula_gossip_flush";
 
 	private static final Log logger = LogFactory.getLog(ClusterCaches.class);
 
@@ -55,8 +60,8 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	private static final Item STOPPING = new Item("", new byte[0]);
 
 	/**
-	 * Follows the name of a cache that has a writer. Releases before 0.3.0 would delete
-	 * the entry's row, and ignore the eviction under this name.
+	 * Read for one more release: the baseline appends this to the name of a cache that
+	 * has a writer.
 	 */
 	private static final String WRITE_THROUGH = " (write-through)";
 
@@ -70,7 +75,11 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 
 	private final EvictionQueues evictions;
 
-	private final Set<String> renamed = ConcurrentHashMap.newKeySet();
+	private final EvictionProgress progress;
+
+	private final OrderedEvictions order;
+
+	private final Flushes flushes;
 
 	private final Supplier<Boolean> reactiveTransactions;
 
@@ -94,6 +103,9 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 		this.activity = activity;
 		this.instances = Audience.of(application);
 		this.evictions = new EvictionQueues(broadcast.statistics(), activity);
+		this.progress = new EvictionProgress(broadcast.cluster(), this.evictions, broadcast.statistics());
+		this.order = new OrderedEvictions(broadcast, this.instances, this.progress);
+		this.flushes = new Flushes(broadcast, this.order);
 	}
 
 	@Override
@@ -102,6 +114,7 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 		Advisory.check("which caches are covered", () -> this.caches.find((name) -> true));
 		Advisory.find("the changes that send no evictions", this.caches::limitations).forEach(this::limitation);
 		this.broadcast.open(this);
+		this.flushes.open();
 	}
 
 	/**
@@ -120,6 +133,38 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 
 	void evictOnOthers(String cache, Object key) {
 		send(cache, key, named(cache), false, null);
+	}
+
+	/**
+	 * Make the events of another channel follow the evictions.
+	 * @param events the channel
+	 */
+	public void precede(Broadcast events) {
+		if (events != this.broadcast && events.cluster() == this.broadcast.cluster() && !events.isStandalone()) {
+			events.order().follow(this.order);
+		}
+	}
+
+	CompletableFuture<List<NodeName>> flush() {
+		return this.flushes.flush();
+	}
+
+	/**
+	 * Drop an entry from memory and send its eviction, although the method that changes
+	 * it has not ended.
+	 */
+	void evictEarly(Cache cache, @Nullable Object key) {
+		Item item = new Item(cache.getName(), encode(cache.getName(), key));
+		CacheMemory memory = CacheStore.memoryOf(cache);
+		this.order.afterCompletion(() -> {
+			send(item);
+			LocalChanges.runWithoutSending(() -> repeat(memory, key, item));
+		});
+	}
+
+	private void send(Item item) {
+		this.broadcast.send(item, this.instances)
+			.thenAccept((receipt) -> receipt.unreachable().forEach(this::warnOfUnreachable));
 	}
 
 	/**
@@ -153,6 +198,10 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	 */
 	void evicted(Cache cache, @Nullable Object key) {
 		send(cache.getName(), key, List.of(cache), true, null);
+	}
+
+	void replaced(Cache cache, Object key) {
+		send(cache.getName(), key, List.of(cache), false, null);
 	}
 
 	LocalCaches local() {
@@ -203,22 +252,18 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	}
 
 	/**
-	 * Report a configured name that an annotation asks for, if a manager or resolver
-	 * changes it to one that is not configured.
+	 * Note the caches that a manager or resolver has returned under other names than an
+	 * annotation asked for.
 	 */
-	void checkNames(Set<String> declared, Collection<? extends Cache> resolved) {
-		for (Cache cache : resolved) {
-			if (declared.isEmpty() || declared.contains(cache.getName())) {
-				continue;
-			}
-			this.caches.renamed(cache);
-			if (!this.caches.includes(cache.getName()) && CacheStore.of(cache) != CacheStore.SHARED) {
-				declared.stream()
-					.filter(this.caches::includes)
-					.filter(this.renamed::add)
-					.forEach((name) -> limitation(
-							"The cache '%s' is not covered, so other instances keep stale entries: its manager or resolver calls it '%s'. Put the tenant in the key instead, or set macula.gossip.cache.names to \"*\"."
-								.formatted(name, LogText.sanitize(cache.getName()))));
+	void checkNames(Set<String> declared, List<Cache> resolved) {
+		List<String> names = List.copyOf(declared);
+		for (int i = 0; i < resolved.size() && !names.isEmpty(); i++) {
+			Cache cache = resolved.get(i);
+			if (!declared.contains(cache.getName())) {
+				this.caches.renamed(cache);
+				if (names.size() == resolved.size() || names.size() == 1) {
+					this.caches.returnedFor(names.get(i % names.size()), cache);
+				}
 			}
 		}
 	}
@@ -244,11 +289,9 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 			.filter((local) -> this.caches.resolved(local).covered())
 			.map(CacheStore::memoryOf)
 			.toList();
-		Item item = new Item(memories.stream().anyMatch(CacheMemory::hasWriter) ? cache + WRITE_THROUGH : cache,
-				encode(cache, key));
+		Item item = new Item(cache, encode(cache, key));
 		Runnable send = () -> {
-			this.broadcast.send(item, this.instances)
-				.thenAccept((receipt) -> receipt.unreachable().forEach(this::warnOfUnreachable));
+			send(item);
 			if (repeat && (reactive != null || Transactions.isCompleted())) {
 				LocalChanges.runWithoutSending(() -> memories.forEach((memory) -> repeat(memory, key, item)));
 			}
@@ -256,7 +299,7 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 		if (reactive != null) {
 			reactive.execute(() -> Transactions.afterCompletion(send));
 		}
-		else if (!Transactions.afterCompletion(send) && this.reactiveTransactions.get()) {
+		else if (!this.order.afterCompletion(send) && this.reactiveTransactions.get()) {
 			limitation(
 					"An eviction from the cache '%s' was sent at once. If it is part of a reactive transaction, that is before the commit: put @CacheEvict on a method that returns a Mono or Flux, or is a suspend function."
 						.formatted(cache));
@@ -300,6 +343,7 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 		keys.forEach(CacheWrappers.withoutTransactions(memory.cache())::evict);
 		if (key == null || !memory.hasLoader()) {
 			this.evictions.add(memory.cache(), item.payload());
+			this.order.ownQueued();
 		}
 	}
 
@@ -320,7 +364,7 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 	private void warnOfUnreachable(NodeName node) {
 		this.broadcast.statistics()
 			.warn("unreachable", node.value(),
-					"A cache eviction did not reach %s. If its link was lost, or either node was overloaded, it clears its caches. If it runs an older release or lacks macula.gossip.cache.names, its entries stay until they expire."
+					"A cache eviction did not reach %s. If its link was lost, or either node was overloaded, it clears its caches. If it lacks macula.gossip.cache.names, its entries stay until they expire."
 						.formatted(node));
 	}
 
@@ -354,6 +398,12 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 		if (!this.stopping.remove(node.name()) && this.instances.includes(node.application())) {
 			clearAll("the link to %s was lost".formatted(node.name()));
 		}
+		this.progress.disconnected(node.name());
+	}
+
+	@Override
+	public void reached(NodeName sender, long stream, long count) {
+		this.progress.reached(sender, stream, count);
 	}
 
 	@Override
@@ -368,6 +418,7 @@ public final class BroadcastCaches implements Receiver, SmartInitializingSinglet
 
 	@Override
 	public void destroy() {
+		this.flushes.close();
 		this.evictions.close();
 	}
 

@@ -1,24 +1,60 @@
 package io.macula.gossip.cache;
 
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
 
 /**
- * Applies {@code macula.gossip.cache.names}.
- *
- * @param names the names of the caches, or {@code *} for all that are in this JVM
+ * Applies {@code macula.gossip.cache.names}. Thread-safe.
  */
-record CacheNames(Set<String> names) {
+final class CacheNames {
+
+	private final Set<String> configured;
+
+	/**
+	 * The listed name of each cache that its manager calls otherwise, as for a tenant.
+	 */
+	private final Map<String, String> requested = new ConcurrentHashMap<>();
+
+	/**
+	 * Create the rule.
+	 * @param configured the names of the caches, or {@code *} for all that are in this
+	 * JVM
+	 */
+	CacheNames(Set<String> configured) {
+		this.configured = configured;
+	}
+
+	Set<String> configured() {
+		return this.configured;
+	}
+
+	/**
+	 * Note the cache that a manager or resolver has returned for a name.
+	 */
+	void returnedFor(String name, Cache cache) {
+		if (this.configured.contains(name) && cache.getName() != null && !lists(cache.getName())) {
+			this.requested.put(cache.getName(), name);
+		}
+	}
+
+	/**
+	 * Return the name under which the application asks for a cache.
+	 */
+	String requested(String name) {
+		return this.requested.getOrDefault(name, name);
+	}
 
 	boolean includes(String name) {
 		return lists(name) || lists("*");
 	}
 
 	boolean lists(String name) {
-		return this.names.contains(name);
+		return this.configured.contains(name) || this.requested.containsKey(name);
 	}
 
 	/**

@@ -62,7 +62,8 @@ enum CacheStore {
 		if (isShared(store) || isShared(cache)) {
 			return SHARED;
 		}
-		return (keysOf(store) != null || isLocalJCache(store)) ? LOCAL : UNKNOWN;
+		return (keysOf(store) != null || isLocalJCache(store) || (CACHE2K && Cache2kMemory.supports(store))) ? LOCAL
+				: UNKNOWN;
 	}
 
 	static CacheMemory memoryOf(Cache cache) {

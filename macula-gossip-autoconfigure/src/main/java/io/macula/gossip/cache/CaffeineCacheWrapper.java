@@ -69,6 +69,11 @@ final class CaffeineCacheWrapper extends CaffeineCache implements CacheWrapper {
 	}
 
 	@Override
+	public void put(Object key, @Nullable Object value) {
+		this.view.put(key, value);
+	}
+
+	@Override
 	public void evict(Object key) {
 		this.view.evict(key);
 	}

@@ -1,5 +1,10 @@
 package io.macula.gossip.cache;
 
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import io.macula.gossip.NodeName;
+
 /**
  * Evicts cache entries on every instance of this application, for code that uses
  * {@code Cache} directly. The bean exists if {@code macula.gossip.cache.names} is set,
@@ -9,6 +14,37 @@ package io.macula.gossip.cache;
  * outcome. No method waits for them. Each method throws an
  * {@link IllegalArgumentException} for a cache that the property does not name.
  * Thread-safe.
+ * <p>
+ * An eviction from another instance changes only this instance's memory if the store is
+ * the simple cache, Caffeine, Ehcache or cache2k. It calls no writer or loader, renews no
+ * time to idle and counts no hit. It waits for a synchronized or read-through load of its
+ * entry, which delays only the evictions of that cache. Record and enum keys are matched
+ * without their class name. On the module path, open a record's package to
+ * {@code io.macula.gossip.autoconfigure}.
+ * <p>
+ * When a transaction ends, this instance evicts the entry again, which also drops a value
+ * that the transaction has put since. A cache with a writer has its whole memory cleared
+ * then. A transaction-aware manager discards a direct eviction on a rollback, so nothing
+ * is sent. In a reactive transaction, an eviction from a {@code beforeCommit} callback
+ * can be lost if an {@code afterCommit} callback fails, so evict in the transactional
+ * method.
+ * <p>
+ * For direct evictions, the starter wraps the {@code CacheManager} beans and their
+ * covered caches. A warning names a class that cannot be wrapped, because it is final or
+ * has a final method or a field that is not private. That includes cache2k's own manager.
+ * A test must verify a Mockito spy itself, not its wrapper. A decorator that passes
+ * evictions to another manager bean must do so on the calling thread, or the instances
+ * send them back and forth.
+ * <p>
+ * A manager's calls to itself and removals through a {@code javax.cache.CacheManager}
+ * stay local, so use this interface there. A cache that Spring has no class for needs an
+ * adapter with {@code getName}, {@code getNativeCache}, {@code evict} and {@code clear}.
+ * <p>
+ * If a {@code CacheResolver} creates caches without a manager, the starter remembers the
+ * first 256 and warns at the next. Keep a reference to each further one, or evictions
+ * stop reaching it after a garbage collection. A dropped cache stays in memory if its
+ * manager renames caches, creates a {@code Cache} for each call, or has your own class
+ * behind {@code TransactionAwareCacheManagerProxy}.
  */
 public interface ClusterCaches {
 
@@ -31,5 +67,15 @@ public interface ClusterCaches {
 	 * @param cache the name of the cache
 	 */
 	void clear(String cache);
+
+	/**
+	 * Ask the connected instances to confirm that they have applied the evictions sent so
+	 * far, including those of annotations. Call it after the transaction and the
+	 * annotated method have ended, so that the next request reads the change on any
+	 * instance. Does not block.
+	 * @return the instances that have not confirmed within about 5 s, or have a version
+	 * before 0.8.0; empty if all have
+	 */
+	CompletableFuture<List<NodeName>> flush();
 
 }

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 import io.macula.gossip.Internal;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +31,23 @@ public final class DirectEvictionPostProcessor extends AbstractAutoProxyCreator 
 
 	private final BeanFactory beans;
 
+	private final Predicate<String> usedDirectly;
+
 	private final DirectEvictions evictions;
 
 	private final Set<String> proxied = ConcurrentHashMap.newKeySet();
 
 	private final Map<String, String> obstacles = new ConcurrentHashMap<>();
 
-	public DirectEvictionPostProcessor(Collection<String> names, BeanFactory beans) {
+	/**
+	 * Create the post-processor.
+	 * @param names the value of {@code macula.gossip.cache.names}
+	 * @param beans the application's beans
+	 * @param usedDirectly tests whether the application's code uses a manager, by its
+	 * bean name. Annotations need no proxy.
+	 */
+	public DirectEvictionPostProcessor(Collection<String> names, BeanFactory beans, Predicate<String> usedDirectly) {
+		this.usedDirectly = usedDirectly;
 		this.names = new CacheNames(Set.copyOf(names));
 		this.beans = beans;
 		this.evictions = new DirectEvictions(SingletonSupplier.of(() -> beans.getBean(CacheActivity.class)));
@@ -102,7 +113,9 @@ public final class DirectEvictionPostProcessor extends AbstractAutoProxyCreator 
 	}
 
 	private void notWrapped(String manager, String reason) {
-		this.evictions.notWrapped("the cache manager '%s'".formatted(manager), reason);
+		if (this.usedDirectly.test(manager)) {
+			this.evictions.notWrapped("the cache manager '%s'".formatted(manager), reason);
+		}
 	}
 
 }

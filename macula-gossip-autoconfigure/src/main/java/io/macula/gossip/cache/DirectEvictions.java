@@ -32,7 +32,10 @@ final class DirectEvictions {
 	 */
 	Cache viewOf(Cache cache) {
 		return new NotifyingCache(cache, CacheStore.memoryOf(cache).hasLoader(), (key) -> {
-			// Code also calls put after a cache miss, when nothing has changed
+			// Other code also calls put after a cache miss, when nothing has changed
+			if (JCachePuts.isInProgress() && !LocalChanges.isSendingSuppressed(cache.getName(), key)) {
+				whenOpen((caches) -> caches.replaced(cache, key));
+			}
 		}, (key) -> evicted(cache, key), this.activity.get());
 	}
 
@@ -46,8 +49,11 @@ final class DirectEvictions {
 	 * A manager has returned a cache, which other instances' evictions must now reach.
 	 * @param keepAlive whether the manager holds only its store, and not this object
 	 */
-	void used(String manager, Cache cache, boolean keepAlive) {
-		whenOpen((caches) -> caches.local().providedBy(manager, cache, keepAlive));
+	void used(String manager, String requested, Cache cache, boolean keepAlive) {
+		whenOpen((caches) -> {
+			caches.local().returnedFor(requested, cache);
+			caches.local().providedBy(manager, cache, keepAlive);
+		});
 	}
 
 	void createListedCaches() {

@@ -104,7 +104,8 @@ final class EvictionQueues {
 			}
 			catch (RuntimeException | Error ex) {
 				this.statistics.warn("failed", cache.getName(),
-						"Failed to clear the cache '%s', which may now be stale: %s".formatted(cache.getName(), ex));
+						"Failed to clear the cache '%s', which may now be stale: %s".formatted(cache.getName(),
+								LogText.sanitize(ex.toString())));
 			}
 		}
 	}
@@ -116,8 +117,8 @@ final class EvictionQueues {
 		List<byte[]> keys = Objects.requireNonNull(this.backlogs.get(store)).takeAll();
 		if (keys.isEmpty()) {
 			this.backlogs.remove(store);
-			notifyAll();
 		}
+		notifyAll();
 		return keys;
 	}
 
@@ -186,6 +187,26 @@ final class EvictionQueues {
 		}
 	}
 
+	/**
+	 * Wait until the evictions so far have been applied. A cache that misses the deadline
+	 * is not waited for again until it makes progress.
+	 * @return whether all have been applied
+	 */
+	synchronized boolean awaitApplied(long deadline) throws InterruptedException {
+		Map<Backlog, Long> wanted = new HashMap<>();
+		this.backlogs.values().forEach((backlog) -> wanted.put(backlog, backlog.added));
+		while (true) {
+			wanted.entrySet().removeIf((entry) -> entry.getKey().applied >= entry.getValue());
+			if (deadline - System.nanoTime() <= 0) {
+				wanted.keySet().forEach((backlog) -> backlog.overdue = true);
+			}
+			if (wanted.keySet().stream().allMatch((backlog) -> backlog.overdue)) {
+				return wanted.isEmpty();
+			}
+			TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+		}
+	}
+
 	void close() {
 		this.threads.shutDown(this.executor);
 	}
@@ -195,6 +216,14 @@ final class EvictionQueues {
 		private final Deque<byte[]> keys = new ArrayDeque<>();
 
 		private int bytes;
+
+		private long added;
+
+		private long taken;
+
+		private long applied;
+
+		private boolean overdue;
 
 		/**
 		 * Queue an eviction.
@@ -208,11 +237,18 @@ final class EvictionQueues {
 			}
 			byte[] queued = fits ? key : ALL;
 			this.keys.add(queued);
+			this.added++;
 			this.bytes += OVERHEAD_BYTES + queued.length;
 			return fits;
 		}
 
+		/**
+		 * Take the waiting evictions, because those taken before have been applied.
+		 */
 		List<byte[]> takeAll() {
+			this.applied = this.taken;
+			this.taken = this.added;
+			this.overdue = false;
 			List<byte[]> all = List.copyOf(this.keys);
 			this.keys.clear();
 			this.bytes = 0;

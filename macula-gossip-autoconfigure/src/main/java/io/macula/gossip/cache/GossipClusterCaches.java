@@ -1,5 +1,10 @@
 package io.macula.gossip.cache;
 
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import io.macula.gossip.NodeName;
+
 /**
  * The {@link ClusterCaches} bean. Thread-safe.
  */
@@ -24,6 +29,11 @@ class GossipClusterCaches implements ClusterCaches {
 	@Override
 	public void clear(String cache) {
 		this.caches.clear(cache);
+	}
+
+	@Override
+	public CompletableFuture<List<NodeName>> flush() {
+		return this.caches.flush();
 	}
 
 }

@@ -37,8 +37,7 @@ import org.springframework.util.Assert;
 
 /**
  * Describes a cache key without its classes, so that another JVM can find the equal key.
- * Enums, records and data classes are known by their simple names, and are only ever
- * compared with keys that the receiver has.
+ * Enums, records and data classes are only ever compared with keys that the receiver has.
  *
  * @param kind the kind of key
  * @param text the value of a scalar or the name of a type, with the constant of an enum
@@ -50,8 +49,7 @@ record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPatt
 	static final String RECORD = "record";
 
 	/**
-	 * Not sent as a record, which an earlier release would look for in vain. It clears
-	 * the cache for a kind that it does not know.
+	 * The kind of a Kotlin data class.
 	 */
 	static final String DATA_CLASS = "data";
 

@@ -43,7 +43,7 @@ final class KeySearch {
 	private KeyPattern normalize(KeyPattern pattern) {
 		KeyPattern normal = of(pattern.kind(), pattern.text(), pattern.parts().stream().map(this::normalize).toList());
 		if (normal.kind().equals(KeyPattern.RECORD)) {
-			this.sizes.computeIfAbsent(normal.text(), (name) -> new HashSet<>()).add(normal.parts().size());
+			this.sizes.computeIfAbsent(pattern.text(), (name) -> new HashSet<>()).add(normal.parts().size());
 		}
 		return normal;
 	}
@@ -54,7 +54,13 @@ final class KeySearch {
 			case KeyPattern.DATA_CLASS -> KeyPattern.RECORD;
 			default -> kind;
 		};
-		return new KeyPattern(normal, text, null, parts);
+		// Another version may have renamed the class, and evicting too much is safe
+		String unnamed = switch (normal) {
+			case KeyPattern.RECORD -> "";
+			case "enum" -> text.substring(text.indexOf('.') + 1);
+			default -> text;
+		};
+		return new KeyPattern(normal, unnamed, null, parts);
 	}
 
 	boolean matches(@Nullable Object key) {

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.support.LogText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
@@ -96,8 +97,8 @@ final class LoadingKeys {
 					LocalChanges.runWithoutSending(change);
 				}
 				catch (RuntimeException | Error ex) {
-					statistics.warn("failed", cache,
-							"Failed to evict from the cache '%s', which may now be stale: %s".formatted(cache, ex));
+					statistics.warn("failed", cache, "Failed to evict from the cache '%s', which may now be stale: %s"
+						.formatted(cache, LogText.sanitize(ex.toString())));
 				}
 			});
 	}

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -16,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.macula.gossip.Internal;
+import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.ContextDestruction;
 import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
@@ -45,7 +45,7 @@ public final class LocalCaches {
 
 	private final Supplier<Set<String>> regions;
 
-	private final Supplier<Map<String, String>> bypassed;
+	private final Supplier<Set<String>> annotated;
 
 	/**
 	 * Whether each cache that has been seen is covered.
@@ -65,14 +65,13 @@ public final class LocalCaches {
 	 * @param names the names of the caches, or {@code *} for all that are in this JVM
 	 * @param managers returns the application's cache managers by their bean names
 	 * @param regions returns the names of Hibernate's regions in this JVM
-	 * @param bypassed returns the caches that annotations change without an eviction,
-	 * each with an explanation
+	 * @param annotated returns the names of the caches that annotations use
 	 * @param logger receives what is not covered
 	 */
 	public LocalCaches(Collection<String> names, Supplier<Map<String, CacheManager>> managers,
-			Supplier<Set<String>> regions, Supplier<Map<String, String>> bypassed, Log logger) {
+			Supplier<Set<String>> regions, Supplier<Set<String>> annotated, Log logger) {
 		this.logger = logger;
-		this.bypassed = SingletonSupplier.of(bypassed);
+		this.annotated = SingletonSupplier.of(annotated);
 		this.regions = SingletonSupplier.of(regions);
 		this.names = new CacheNames(Set.copyOf(names));
 		this.managed = new ManagedCaches(managers, this::warnOnce);
@@ -85,22 +84,18 @@ public final class LocalCaches {
 	public List<CacheCoverage> coverage() {
 		List<CacheCoverage> coverage = new ArrayList<>();
 		Set<String> unlisted = new TreeSet<>(this.regions.get());
-		Map<String, String> bypassed = includedBypassed();
 		for (Found found : all((name) -> true)) {
 			Cache cache = found.cache();
 			// Explicit evictions reach a region, but Hibernate's own changes send none
 			boolean region = this.regions.get().contains(cache.getName())
 					&& CacheStore.isJCache(cache.getNativeCache());
 			String skipped = region ? REGION : this.names.whySkipped(cache);
-			coverage.add(new CacheCoverage(cache.getName(), found.manager(),
-					(skipped != null) ? skipped : bypassed.get(cache.getName())));
+			coverage.add(new CacheCoverage(cache.getName(), found.manager(), skipped));
 			if (region) {
 				unlisted.remove(cache.getName());
 			}
 		}
 		unlisted.forEach((name) -> coverage.add(new CacheCoverage(name, null, REGION)));
-		coverage.forEach((cache) -> bypassed.remove(cache.name()));
-		bypassed.forEach((name, reason) -> coverage.add(new CacheCoverage(name, null, reason)));
 		return coverage;
 	}
 
@@ -131,25 +126,7 @@ public final class LocalCaches {
 		if (!regions.isEmpty()) {
 			limitations.add("macula.gossip.cache.names includes %s. %s".formatted(regions, REGION));
 		}
-		includedBypassed()
-			.forEach((name, reason) -> limitations.add("The cache '%s' is not covered. %s".formatted(name, reason)));
 		return limitations;
-	}
-
-	private Map<String, String> includedBypassed() {
-		Map<String, String> included = new TreeMap<>(this.bypassed.get());
-		included.keySet().removeIf((name) -> !includes(name) || !needsEvictions(name));
-		return included;
-	}
-
-	/**
-	 * Most managers create a cache on first use. Until then, only the managers tell
-	 * whether it is shared.
-	 */
-	private boolean needsEvictions(String name) {
-		Collection<Found> existing = all(name::equals);
-		return existing.isEmpty() ? this.managed.mayBeLocal()
-				: existing.stream().anyMatch((found) -> this.names.whySkipped(found.cache()) == null);
 	}
 
 	boolean includes(String name) {
@@ -251,14 +228,16 @@ public final class LocalCaches {
 	}
 
 	/**
-	 * Create the caches that are listed by name, so that code which clears all caches
-	 * also reaches one that only another instance has used.
+	 * Create the caches that are listed by name, or that annotations name under
+	 * {@code *}, so that code which clears all caches also reaches one that only another
+	 * instance has used.
 	 */
 	void createListed() {
-		this.names.names()
-			.stream()
-			.filter((name) -> !name.equals("*") && !name.isBlank())
-			.forEach(this.managed::createIfAbsent);
+		Set<String> names = new TreeSet<>(this.names.configured());
+		if (names.remove("*") && this.managed.createsInAdvance()) {
+			names.addAll(Advisory.find("the cache annotations", () -> List.copyOf(this.annotated.get())));
+		}
+		names.stream().filter((name) -> !name.isBlank()).forEach(this.managed::createIfAbsent);
 	}
 
 	/**
@@ -269,10 +248,20 @@ public final class LocalCaches {
 	}
 
 	/**
+	 * Cover a cache that was returned for another name, if that one is listed.
+	 */
+	void returnedFor(String requested, Cache cache) {
+		this.names.returnedFor(requested, cache);
+	}
+
+	/**
 	 * Return the covered caches that exist, without creating any.
 	 */
 	List<Cache> find(Predicate<String> name) {
-		return all(name.and(this::includes)).stream().filter(this::isCovered).map(Found::cache).toList();
+		return all((each) -> includes(each) && (name.test(each) || name.test(this.names.requested(each)))).stream()
+			.filter(this::isCovered)
+			.map(Found::cache)
+			.toList();
 	}
 
 	/**
@@ -336,7 +325,7 @@ public final class LocalCaches {
 	 */
 	private void reportOwnClass(Cache cache, String description) {
 		String type = CacheWrappers.withoutTransactions(cache).getClass().getName();
-		if (!type.startsWith("org.springframework.") && this.logged.add(type)) {
+		if (!type.startsWith("org.springframework.") && !type.startsWith("org.cache2k.") && this.logged.add(type)) {
 			this.logger.warn(
 					"\"*\" covers the caches of the class %s, such as %s, because their native cache is local. If that class also uses a shared store, another instance's crash clears that store. List the local caches by name in macula.gossip.cache.names, and remove \"*\" if any is shared."
 						.formatted(type, description));
@@ -345,9 +334,9 @@ public final class LocalCaches {
 
 	private void reportWriter(Cache cache, String description) {
 		if (this.logged.add(description)) {
-			this.logger.info(
-					"Each eviction from another instance clears %s, because removing one entry would call its writer. Instances before version 0.3.0 ignore this cache's evictions."
-						.formatted(description));
+			this.logger
+				.info("Each eviction from another instance clears %s, because removing one entry would call its writer."
+					.formatted(description));
 		}
 		String type = CacheWrappers.withoutTransactions(cache).getClass().getName();
 		if (CacheStore.isJCache(cache.getNativeCache()) && !type.startsWith("org.springframework.")) {

@@ -132,7 +132,7 @@ final class ManagedCaches {
 	 */
 	void createIfAbsent(String name) {
 		List<CacheManager> all = List.copyOf(this.managers.get().values());
-		if (all.size() == 1 && holdsItsCaches(all.get(0)) && !isListed(name)) {
+		if (createsInAdvance() && !isListed(name)) {
 			try {
 				all.get(0).getCache(name);
 			}
@@ -143,6 +143,10 @@ final class ManagedCaches {
 							.formatted(name, ex));
 			}
 		}
+	}
+
+	boolean createsInAdvance() {
+		return hasOneManager() && this.managers.get().values().stream().allMatch(ManagedCaches::holdsItsCaches);
 	}
 
 	/**
@@ -177,14 +181,10 @@ final class ManagedCaches {
 			}
 			catch (RuntimeException ex) {
 				this.warnings.accept(
-						"The caches of '%s' cannot be listed (%s), so evictions reach only those that annotations or direct-evictions=true have seen in use. Make that cache manager a singleton that works on any thread."
+						"The caches of '%s' cannot be listed (%s), so evictions reach only those that this instance has used. Make that cache manager a singleton that works on any thread."
 							.formatted(bean, ex.getClass().getName()));
 			}
 		});
-	}
-
-	boolean mayBeLocal() {
-		return this.managers.get().values().stream().anyMatch((manager) -> mayBeLocal(manager));
 	}
 
 	private static boolean mayBeLocal(CacheManager manager) {
@@ -196,9 +196,6 @@ final class ManagedCaches {
 				: manager.getCache(name);
 		if (cache != null && !cache.getName().equals(name) && manager.getCacheNames().contains(cache.getName())) {
 			this.renamingManagers.add(bean);
-			this.warnings.accept(
-					"The cache manager '%s' changes cache names, so evictions reach only the caches that annotations or direct-evictions=true have seen in use. Put the tenant in the key instead."
-						.formatted(bean));
 			return null;
 		}
 		return cache;

@@ -52,6 +52,10 @@ final class NotifyingCache implements Cache {
 		return this.target.getNativeCache();
 	}
 
+	Cache target() {
+		return this.target;
+	}
+
 	@Override
 	public @Nullable ValueWrapper get(Object key) {
 		return this.hasLoader ? readThrough(key, () -> this.target.get(key)) : this.target.get(key);

@@ -2,6 +2,7 @@ package io.macula.gossip.cache;
 
 import java.lang.reflect.Method;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,10 +20,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheOperationInvoker;
+import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.core.MethodClassKey;
@@ -75,7 +78,9 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor {
 				evictions.subscribed().run();
 			}
 		}
-		return (result != null) ? ReactiveTransactions.follow(result, evictions::subscribed, evictions::sendEarly)
+		return (result != null) ? ReactiveTransactions.follow(result, evictions::subscribed, evictions::sendEarly,
+				() -> evictEarly(Objects.requireNonNull(invocation.getThis()), invocation.getMethod(),
+						invocation.getArguments()))
 				: null;
 	}
 
@@ -95,6 +100,60 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor {
 					.ofNullable(Objects.requireNonNull(getCacheOperationSource()).getCacheOperations(method, type))
 					.flatMap(Collection::stream)
 					.anyMatch((operation) -> !(operation instanceof CacheableOperation)));
+	}
+
+	@Override
+	@SuppressWarnings("NullAway") // JDK 17 does not read Spring's type annotations
+	protected @Nullable Object execute(CacheOperationInvoker invoker, Object target, Method method,
+			@Nullable Object[] arguments) {
+		CachedCall call = new CachedCall(invoker, this, target, method, arguments);
+		try {
+			return super.execute(call, target, method, arguments);
+		}
+		finally {
+			call.ended();
+		}
+	}
+
+	/**
+	 * Evict the entries that a method in progress will change, unless their keys depend
+	 * on its result.
+	 */
+	void evictEarly(Object target, Method method, @Nullable Object[] arguments) {
+		BroadcastCaches caches = this.caches.get().orElse(null);
+		for (CacheOperation change : pendingChanges(target, method)) {
+			if (caches != null && !needsResult(change)) {
+				try {
+					new EarlyEviction(
+							getCacheOperationMetadata(change, method, AopProxyUtils.ultimateTargetClass(target)),
+							arguments, target)
+						.run(caches);
+				}
+				catch (RuntimeException ex) {
+					// Spring evaluates it again at the end, when the arguments may be
+					// complete
+					this.logger.debug("Failed to evict before an event for " + method, ex);
+				}
+			}
+		}
+	}
+
+	boolean evictsByResult(Object target, Method method) {
+		return pendingChanges(target, method).stream().anyMatch(NotifyingCacheInterceptor::needsResult);
+	}
+
+	private List<CacheOperation> pendingChanges(Object target, Method method) {
+		return Stream
+			.ofNullable(Objects.requireNonNull(getCacheOperationSource())
+				.getCacheOperations(method, AopProxyUtils.ultimateTargetClass(target)))
+			.flatMap(Collection::stream)
+			.filter((operation) -> operation instanceof CachePutOperation
+					|| (operation instanceof CacheEvictOperation evict && !evict.isBeforeInvocation()))
+			.toList();
+	}
+
+	private static boolean needsResult(CacheOperation operation) {
+		return operation.getKey().contains("#result") || operation.getCondition().contains("#result");
 	}
 
 	@Override
@@ -118,6 +177,30 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor {
 		}
 		return known.viewsOf(super.getCaches(context, known.withoutWrappers(resolver)),
 				(operation instanceof CacheableOperation) ? null : this.reactiveCall.get());
+	}
+
+	/**
+	 * Gives access to Spring's evaluation of an operation.
+	 */
+	private final class EarlyEviction extends CacheOperationContext {
+
+		@SuppressWarnings("NullAway") // JDK 17 does not read Spring's type annotations
+		EarlyEviction(CacheOperationMetadata metadata, @Nullable Object[] arguments, Object target) {
+			super(metadata, arguments, target);
+		}
+
+		void run(BroadcastCaches caches) {
+			if (isConditionPassing(null)) {
+				boolean all = getOperation() instanceof CacheEvictOperation evict && evict.isCacheWide();
+				Object key = all ? null : Objects.requireNonNull(generateKey(null));
+				for (Cache cache : getCaches()) {
+					if (cache instanceof NotifyingCache covered) {
+						caches.evictEarly(covered.target(), key);
+					}
+				}
+			}
+		}
+
 	}
 
 }

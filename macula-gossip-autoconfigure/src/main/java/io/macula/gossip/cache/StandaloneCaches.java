@@ -3,9 +3,11 @@ package io.macula.gossip.cache;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.macula.gossip.Internal;
+import io.macula.gossip.NodeName;
 import org.apache.commons.logging.impl.NoOpLog;
 
 import org.springframework.cache.Cache;
@@ -25,7 +27,7 @@ public class StandaloneCaches implements ClusterCaches {
 	 * @param managers returns the application's cache managers by their bean names
 	 */
 	public StandaloneCaches(Supplier<Map<String, CacheManager>> managers) {
-		this.caches = new LocalCaches(List.of("*"), managers, Set::of, Map::of, new NoOpLog());
+		this.caches = new LocalCaches(List.of("*"), managers, Set::of, Set::of, new NoOpLog());
 	}
 
 	@Override
@@ -41,6 +43,11 @@ public class StandaloneCaches implements ClusterCaches {
 	@Override
 	public void clear(String cache) {
 		this.caches.named(cache).forEach(Cache::clear);
+	}
+
+	@Override
+	public CompletableFuture<List<NodeName>> flush() {
+		return CompletableFuture.completedFuture(List.of());
 	}
 
 }

@@ -1,6 +1,7 @@
 package io.macula.gossip.cache;
 
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +24,12 @@ final class UsedCaches {
 	private final Map<StoreKey, Entry> entries = new ConcurrentHashMap<>();
 
 	private final Set<StoreKey> unmanaged = new HashSet<>();
+
+	/**
+	 * The latest caches whose store is reached only through them. It may outlive them, as
+	 * when a request's manager creates them.
+	 */
+	private final Map<StoreKey, Cache> opaque = new LinkedHashMap<>();
 
 	private final Consumer<String> warnings;
 
@@ -63,7 +70,19 @@ final class UsedCaches {
 
 	private void add(StoreKey key, Cache cache, Use use, boolean keptAlive) {
 		this.entries.values().removeIf((each) -> each.cache().get() == null);
-		this.entries.put(key, new Entry(new WeakCache(cache), keptAlive ? cache : null, use));
+		WeakCache weak = new WeakCache(cache);
+		this.entries.put(key, new Entry(weak, keptAlive ? cache : null, use));
+		if (!keptAlive && use.covered() && !weak.outlivesOriginal()) {
+			hold(key, cache);
+		}
+	}
+
+	private synchronized void hold(StoreKey key, Cache cache) {
+		this.opaque.remove(key);
+		this.opaque.put(key, cache);
+		if (this.opaque.size() > MAX_UNMANAGED) {
+			this.opaque.remove(this.opaque.keySet().iterator().next());
+		}
 	}
 
 	void forEach(BiConsumer<Cache, Use> action) {

@@ -12,7 +12,7 @@ import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.jcache.JCacheCache;
 
 /**
- * Refers to a cache without keeping its entries alive. One of Spring's adapters can be
+ * Refers to a cache without keeping its entries alive. A {@code Cache} object can be
  * collected before its store, as with a request-scoped manager. It is then created again,
  * so that evictions still reach the store. Immutable.
  */
@@ -33,7 +33,8 @@ final class WeakCache {
 		this.name = cache.getName();
 		this.adapter = new WeakReference<>(inner);
 		this.store = new WeakReference<>(cache.getNativeCache());
-		this.newAdapter = constructorOf(inner);
+		this.newAdapter = (!followsStore(inner) && BareStore.supports(cache.getNativeCache())) ? BareStore::new
+				: constructorOf(inner);
 		this.transactionAware = inner != cache;
 	}
 
@@ -58,6 +59,13 @@ final class WeakCache {
 
 	boolean hasOriginal() {
 		return !this.adapter.refersTo(null);
+	}
+
+	/**
+	 * Return whether evictions can still reach the store once the original is collected.
+	 */
+	boolean outlivesOriginal() {
+		return this.newAdapter != null;
 	}
 
 	@Nullable Cache get() {

@@ -73,11 +73,18 @@ final class WrappingAdvice implements MethodInterceptor {
 		if (method.equals("resetCaches")) {
 			this.evictions.createListedCaches();
 		}
-		if (!(result instanceof Cache cache) || !isCovered(cache)) {
+		if (!(result instanceof Cache cache)) {
 			return result;
 		}
-		if (method.equals("getCache") && call.getArguments().length == 1
-				&& call.getArguments()[0] instanceof String name) {
+		String name = (method.equals("getCache") && call.getArguments().length == 1
+				&& call.getArguments()[0] instanceof String requested) ? requested : null;
+		if (name != null) {
+			this.names.returnedFor(name, cache);
+		}
+		if (!isCovered(cache)) {
+			return result;
+		}
+		if (name != null) {
 			reportUse(target, name, cache);
 		}
 		return wrap(cache);
@@ -99,14 +106,14 @@ final class WrappingAdvice implements MethodInterceptor {
 				: target.getCache(name);
 		boolean keepAlive = again != null && CacheWrappers.withoutTransactions(again) != cache
 				&& key.equals(new StoreKey(again));
-		this.evictions.used(this.manager, cache, keepAlive);
+		this.evictions.used(this.manager, name, cache, keepAlive);
 		this.used.keySet().removeIf(StoreKey::isCollected);
 		this.used.put(key, new WeakReference<>(cache));
 	}
 
 	private void release(Cache removed) {
 		this.used.remove(new StoreKey(removed));
-		this.evictions.used(this.manager, CacheWrappers.withoutTransactions(removed), false);
+		this.evictions.used(this.manager, removed.getName(), CacheWrappers.withoutTransactions(removed), false);
 	}
 
 	/**

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether this instance gets requests through service discovery. Out of rotation,
- * its port is published under another key, which callers of every release ignore. The
- * node stays ready, so it still calls others and can be the leader. It does not need
- * Spring Cloud. Thread-safe.
+ * its port is published under another key, which callers ignore. The node stays ready, so
+ * it still calls others and can be the leader. It does not need Spring Cloud.
+ * Thread-safe.
  */
 public final class Rotation {
 

@@ -8,7 +8,6 @@ import java.util.function.Supplier;
 
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.Internal;
-import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Audience;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Item;
@@ -53,12 +52,6 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 	};
 
 	public BroadcastEventPublisher(Broadcast broadcast, EventTypes types, @Nullable GossipMessageConverter converter,
-			ApplicationEventPublisher local, @Nullable String application, ObservationRegistry observations,
-			Supplier<Boolean> reactiveTransactions) {
-		this(broadcast, types, converter, local, application, () -> observations, reactiveTransactions);
-	}
-
-	public BroadcastEventPublisher(Broadcast broadcast, EventTypes types, @Nullable GossipMessageConverter converter,
 			ApplicationEventPublisher local, @Nullable String application, Supplier<ObservationRegistry> observations,
 			Supplier<Boolean> reactiveTransactions) {
 		this.reactiveTransactions = reactiveTransactions;
@@ -73,18 +66,18 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		this.broadcast.open(new EventReceiver(this, this.broadcast.statistics(), this.types, this.converter, this.local,
-				this.observations));
+		this.broadcast
+			.open(new EventReceiver(this, this.broadcast, this.types, this.converter, this.local, this.observations));
 	}
 
 	@Override
 	public CompletableFuture<PublishResult> publish(Object event) {
-		return send(event, serialize(event), instances());
+		return send(event, instances());
 	}
 
 	@Override
 	public CompletableFuture<PublishResult> publish(Object event, EventTarget target) {
-		return send(event, serialize(event), target.audience());
+		return send(event, target.audience());
 	}
 
 	@Override
@@ -119,7 +112,7 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 		return this.instances;
 	}
 
-	private Item serialize(Object event) {
+	private Item serialize(Object event, Audience audience) {
 		String name = EventTypes.nameOf(event.getClass());
 		GossipMessageConverter converter = DeferredConverter.resolve(this.converter);
 		Assert.isTrue(converter != null,
@@ -141,6 +134,7 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 			type = generic.getType();
 		}
 		this.broadcast.checkSize(item);
+		this.broadcast.checkForBeamNodes(item, audience);
 		if (converter instanceof CheckingConverter checking && !this.broadcast.isStandalone()) {
 			checking.check(type);
 		}
@@ -148,15 +142,13 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 	}
 
 	private CompletableFuture<PublishResult> sendAfterCommit(Object event, Audience audience) {
-		Item item = serialize(event);
+		Item item = serialize(event, audience);
 		PublishFuture result = new PublishFuture(this.broadcast::confirmSoon);
-		if (!Transactions.afterCommit(() -> send(event, item, audience, result, Transactions.isCompleted()),
-				() -> result.cancel(false)) && this.reactiveTransactions.get()) {
-			this.broadcast.statistics()
-				.limitation(
-						"ClusterEventPublisher.publishAfterCommit published '%s' at once, because it cannot see a reactive transaction. Use ReactiveClusterEventPublisher.publishAfterCommit, or publish if there is no transaction."
-							.formatted(item.name()));
-		}
+		Assert.state(Transactions.isActive() || !this.reactiveTransactions.get(),
+				() -> "The event '%s' was not published: this thread has no transaction, and ClusterEventPublisher cannot see a reactive one. Use ReactiveClusterEventPublisher.publishAfterCommit, or publish if there is no transaction."
+					.formatted(item.name()));
+		Transactions.afterCommit(() -> send(event, item, audience, result, Transactions.isCompleted()),
+				() -> result.cancel(false));
 		return result;
 	}
 
@@ -165,12 +157,13 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 	 * the calling thread.
 	 */
 	Runnable prepare(Object event, @Nullable EventTarget target) {
-		Item item = serialize(event);
 		Audience audience = (target != null) ? target.audience() : instances();
+		Item item = serialize(event, audience);
 		return () -> send(event, item, audience, new PublishFuture(this.broadcast::confirmSoon), true);
 	}
 
-	private CompletableFuture<PublishResult> send(Object event, Item item, Audience audience) {
+	private CompletableFuture<PublishResult> send(Object event, Audience audience) {
+		Item item = serialize(event, audience);
 		PublishFuture result = new PublishFuture(this.broadcast::confirmSoon);
 		send(event, item, audience, result, Transactions.isCompleted());
 		return result;
@@ -179,37 +172,38 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 	private void send(Object event, Item item, Audience audience, PublishFuture result, boolean afterCommit) {
 		EventObservations.run(this.observations.publishing(item.name(), item.headers()), () -> {
 			this.recorder.accept(event);
-			CompletableFuture<Receipt> sent = this.broadcast.send(item, audience);
-			// Only after a commit can the future have callbacks already
-			sent.whenCompleteAsync((receipt, failure) -> {
-				if (failure != null) {
-					result.completeExceptionally(failure);
+			boolean here = audience.includes(this.application);
+			Runnable local = () -> this.local
+				.publishEvent(new ClusterEventEnvelope<>(this, event, this.broadcast.cluster().getNodeName(), true));
+			// After a commit, a transactional listener on this thread would join the
+			// finished transaction and lose its changes. A new transaction would need a
+			// second connection while the first is still held, which can exhaust the
+			// pool.
+			Runnable later = (here && afterCommit) ? this.observations.inCurrentScope(local) : null;
+			this.broadcast.order().send(() -> {
+				sendToOthers(item, audience, result);
+				result.sent();
+				if (later != null) {
+					this.broadcast.handleLater(item, later);
 				}
-				else {
-					result.complete(new PublishResult(receipt.delivered(), receipt.unreachable()));
-				}
-			}, (sent.isDone() && result.getNumberOfDependents() == 0) ? Runnable::run : this.broadcast.callbacks());
-			result.sent();
-			if (audience.includes(this.application)) {
-				publishLocally(event, item, afterCommit);
+			}, result::beforeWaiting);
+			if (here && !afterCommit) {
+				local.run();
 			}
 		});
 	}
 
-	/**
-	 * After a commit, a transactional listener on this thread would join the finished
-	 * transaction and lose its changes. A new transaction would need a second connection
-	 * while the first is still held, which can exhaust the pool.
-	 */
-	private void publishLocally(Object event, Item item, boolean afterCommit) {
-		NodeName self = this.broadcast.cluster().getNodeName();
-		Runnable publish = () -> this.local.publishEvent(new ClusterEventEnvelope<>(this, event, self, true));
-		if (afterCommit) {
-			this.broadcast.handleLater(item, this.observations.inCurrentScope(publish));
-		}
-		else {
-			publish.run();
-		}
+	private void sendToOthers(Item item, Audience audience, PublishFuture result) {
+		CompletableFuture<Receipt> sent = this.broadcast.send(item, audience);
+		// Only a deferred event's future can have callbacks already
+		sent.whenCompleteAsync((receipt, failure) -> {
+			if (failure != null) {
+				result.completeExceptionally(failure);
+			}
+			else {
+				result.complete(new PublishResult(receipt.delivered(), receipt.unreachable()));
+			}
+		}, (sent.isDone() && result.getNumberOfDependents() == 0) ? Runnable::run : this.broadcast.callbacks());
 	}
 
 }

@@ -10,6 +10,16 @@ import java.lang.annotation.Target;
  * Marks a record or bean as an event that {@link ClusterEventPublisher} can send to other
  * nodes. It travels as JSON under the given name. The type must not extend
  * {@code ApplicationEvent}.
+ * <p>
+ * Unknown and missing fields are tolerated, and so are different Jackson naming
+ * strategies. An unknown name is counted and logged. An event that the receiver cannot
+ * read, as with an unknown enum constant, also causes a {@link ClusterEventsMissedEvent}.
+ * An event from a BEAM node is discarded and logged if it exceeds 1 MiB as JSON, or has a
+ * number of more than about 1,000 digits.
+ * <p>
+ * A generic event implements {@code ResolvableTypeProvider}, as for Spring's own events.
+ * The receiver needs a listener for the same type arguments, which are compared by their
+ * simple class names. Kotlin data classes need {@code jackson-module-kotlin}.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

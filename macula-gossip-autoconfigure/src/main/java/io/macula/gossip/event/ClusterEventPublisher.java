@@ -13,6 +13,18 @@ import java.util.concurrent.CompletableFuture;
  * <p>
  * While this node is joining, events are also held for the nodes that it finds. A future
  * then completes once the target has been found, or after a few seconds. Thread-safe.
+ * <p>
+ * Before the node starts, an event is held and its future completes at once, with empty
+ * lists. Each node queues 8 MiB per destination, 8 MiB while it is joining, and 8 MiB for
+ * its own listeners. Further events are lost and reported. A listener that blocks for 10
+ * seconds causes a warning with its stack trace. Listeners in child contexts receive
+ * events too.
+ * <p>
+ * Call {@code publishAfterCommit} in the transactional method itself. In an
+ * {@code afterCommit} callback, the event can be cancelled if the method has joined an
+ * ended or hidden transaction. An event from a savepoint that is rolled back is still
+ * published. An inner transaction hides the outer one even if its manager has
+ * {@code SYNCHRONIZATION_NEVER}, as Kafka's does.
  *
  * @see ReactiveClusterEventPublisher
  */
@@ -49,6 +61,8 @@ public interface ClusterEventPublisher {
 	 * @return the outcome, which is cancelled by a rollback or a failed commit; do not
 	 * wait for it inside the transaction
 	 * @throws IllegalArgumentException as for {@link #publish(Object)}
+	 * @throws IllegalStateException if the thread has no transaction and the application
+	 * has reactive ones, which need {@code ReactiveClusterEventPublisher}
 	 */
 	CompletableFuture<PublishResult> publishAfterCommit(Object event);
 

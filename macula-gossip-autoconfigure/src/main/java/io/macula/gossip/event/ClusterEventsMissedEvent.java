@@ -6,8 +6,8 @@ import org.springframework.context.ApplicationEvent;
 
 /**
  * Published when cluster events that another node sent to this one were lost, for example
- * during a partition or while a listener blocked. It takes their place in the order of
- * that sender's events.
+ * during a partition, while a listener blocked, or because this node cannot read them. It
+ * takes their place in the order of that sender's events.
  */
 public final class ClusterEventsMissedEvent extends ApplicationEvent {
 

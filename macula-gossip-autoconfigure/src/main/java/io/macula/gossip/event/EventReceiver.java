@@ -5,6 +5,8 @@ import java.util.Objects;
 
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.broadcast.Broadcast;
+import io.macula.gossip.broadcast.EventOrder;
 import io.macula.gossip.broadcast.Item;
 import io.macula.gossip.broadcast.Receiver;
 import io.macula.gossip.broadcast.Statistics;
@@ -27,6 +29,8 @@ final class EventReceiver implements Receiver {
 
 	private final Statistics statistics;
 
+	private final EventOrder order;
+
 	private final EventTypes types;
 
 	private final @Nullable GossipMessageConverter converter;
@@ -35,11 +39,12 @@ final class EventReceiver implements Receiver {
 
 	private final EventObservations observations;
 
-	EventReceiver(ClusterEventPublisher source, Statistics statistics, EventTypes types,
+	EventReceiver(ClusterEventPublisher source, Broadcast broadcast, EventTypes types,
 			@Nullable GossipMessageConverter converter, ApplicationEventPublisher local,
 			EventObservations observations) {
 		this.source = source;
-		this.statistics = statistics;
+		this.statistics = broadcast.statistics();
+		this.order = broadcast.order();
 		this.types = types;
 		this.converter = converter;
 		this.local = local;
@@ -53,6 +58,7 @@ final class EventReceiver implements Receiver {
 
 	@Override
 	public void received(NodeName sender, Item item) {
+		this.order.await(sender, item);
 		Object event = deserialize(sender, item);
 		if (event != null) {
 			EventObservations.run(this.observations.receiving(item.name(), item.headers(), sender),
@@ -85,6 +91,7 @@ final class EventReceiver implements Receiver {
 			this.statistics.discarded(Statistics.Result.UNREADABLE, item.name(),
 					"Ignoring events named '%s' that cannot be converted to %s, first from %s: %s"
 						.formatted(item.name(), type.getTypeName(), sender, LogText.sanitize(LogText.messageOf(ex))));
+			missed(sender, 1);
 			return null;
 		}
 	}

@@ -4,6 +4,8 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -154,6 +156,13 @@ public final class EventTypes {
 
 	boolean includes(String name) {
 		return this.types.containsKey(name);
+	}
+
+	/**
+	 * Return the names of the registered events, sorted.
+	 */
+	public Set<String> names() {
+		return new TreeSet<>(this.types.keySet());
 	}
 
 	private record Form(String name, String arguments) {

@@ -18,6 +18,8 @@ final class PublishFuture extends CompletableFuture<PublishResult> {
 
 	private volatile boolean awaited;
 
+	private volatile @Nullable Runnable release;
+
 	PublishFuture(Runnable confirmSoon) {
 		this.confirmSoon = confirmSoon;
 	}
@@ -32,22 +34,37 @@ final class PublishFuture extends CompletableFuture<PublishResult> {
 		}
 	}
 
+	/**
+	 * The event waits for the end of a method, which must not wait for it in turn.
+	 */
+	void beforeWaiting(Runnable release) {
+		this.release = release;
+	}
+
+	private void prepareToWait() {
+		Runnable release = this.release;
+		if (release != null) {
+			release.run();
+		}
+		requestConfirmation();
+	}
+
 	@Override
 	public PublishResult join() {
-		requestConfirmation();
+		prepareToWait();
 		return super.join();
 	}
 
 	@Override
 	public PublishResult get() throws InterruptedException, ExecutionException {
-		requestConfirmation();
+		prepareToWait();
 		return super.get();
 	}
 
 	@Override
 	public PublishResult get(long timeout, TimeUnit unit)
 			throws InterruptedException, ExecutionException, TimeoutException {
-		requestConfirmation();
+		prepareToWait();
 		return super.get(timeout, unit);
 	}
 

@@ -9,8 +9,8 @@ import io.macula.gossip.NodeName;
  *
  * @param delivered the nodes that have queued the event for their listeners
  * @param unreachable the nodes that did not confirm it: their link is lost, their queue
- * is full, or they run a release without cluster events. A node whose confirmation was
- * lost has still received the event.
+ * is full, or they have no cluster events. A node whose confirmation was lost has still
+ * received the event.
  */
 public record PublishResult(List<NodeName> delivered, List<NodeName> unreachable) {
 

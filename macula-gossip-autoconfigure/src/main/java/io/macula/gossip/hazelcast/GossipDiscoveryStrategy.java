@@ -15,6 +15,7 @@ import com.hazelcast.cluster.Address;
 import com.hazelcast.spi.discovery.DiscoveryNode;
 import com.hazelcast.spi.discovery.DiscoveryStrategy;
 import com.hazelcast.spi.discovery.SimpleDiscoveryNode;
+import io.macula.gossip.CallException;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
@@ -126,7 +127,8 @@ final class GossipDiscoveryStrategy implements DiscoveryStrategy {
 			}
 			catch (CompletionException ex) {
 				// Most nodes have no member. One that is slow to respond may have.
-				first &= !OwnCalls.isSlow(ex.getCause());
+				first &= !(ex.getCause() instanceof CallException failure
+						&& failure.getReason() == CallException.Reason.TIMED_OUT);
 			}
 		}
 		return new Survey(joinable, first);

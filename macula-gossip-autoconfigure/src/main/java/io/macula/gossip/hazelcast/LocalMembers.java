@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The Hazelcast members of this application, which it reports to other nodes. A request
- * names a Hazelcast cluster; that of an older release is empty. Thread-safe.
+ * names a Hazelcast cluster. Thread-safe.
  */
 final class LocalMembers {
 
@@ -51,7 +51,7 @@ final class LocalMembers {
 	private synchronized @Nullable Object describe(@Nullable Object clusterName) {
 		return this.members.values()
 			.stream()
-			.filter((member) -> clusterName == null || member.cluster().equals(clusterName))
+			.filter((member) -> member.cluster().equals(clusterName))
 			.findFirst()
 			.map(MemberState::toMessage)
 			.orElse(null);

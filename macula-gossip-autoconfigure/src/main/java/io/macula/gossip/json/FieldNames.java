@@ -51,6 +51,18 @@ final class FieldNames {
 	 */
 	static List<String> spellings(@Nullable Member member, int parameter) {
 		String name = javaName(member, parameter);
+		// Lombok's getter for "boolean isPaid" makes Jackson write "paid"
+		if (parameter >= 0 && member instanceof Executable executable
+				&& executable.getParameterTypes()[parameter] == boolean.class && name.matches("is[A-Z].*")
+				&& !executable.getDeclaringClass().isRecord()) {
+			return Stream.of(name, StringUtils.uncapitalize(name.substring(2)))
+				.flatMap((each) -> spellings(each).stream())
+				.toList();
+		}
+		return spellings(name);
+	}
+
+	private static List<String> spellings(String name) {
 		if (name.isEmpty()) {
 			return List.of();
 		}

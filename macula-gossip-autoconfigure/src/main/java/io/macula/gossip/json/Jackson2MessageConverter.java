@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -25,7 +26,7 @@ import org.springframework.util.function.SingletonSupplier;
  * The Jackson 2 counterpart of {@code JacksonMessageConverter}, with the same rules:
  * default typing is off, and fractions are not truncated to integers.
  */
-public class Jackson2MessageConverter implements GossipMessageConverter, TreeConverter, CheckingConverter {
+public final class Jackson2MessageConverter implements GossipMessageConverter, TreeConverter, CheckingConverter {
 
 	private static final DeserializationFeature[] EXACT_FIELDS = { DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
 			DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
@@ -48,22 +49,15 @@ public class Jackson2MessageConverter implements GossipMessageConverter, TreeCon
 
 	private final TypeCheck check;
 
-	/**
-	 * Create a converter.
-	 * @param applicationMapper the application's mapper, which is copied; ignored unless
-	 * it writes JSON
-	 */
-	public Jackson2MessageConverter(@Nullable ObjectMapper applicationMapper) {
-		this(() -> applicationMapper);
-	}
-
 	@SuppressWarnings("this-escape") // The suppliers run only after construction
 	private Jackson2MessageConverter(Supplier<@Nullable ObjectMapper> source) {
-		this.mapper = new Derived<>(source, () -> createMapper(source.get()));
+		this.mapper = new Derived<>(source, () -> createMapper(source.get(), Jackson2ExactValues::apply));
 		this.valueMapper = new Derived<>(source, this::createValueMapper);
 		this.check = new TypeCheck((type) -> new Jackson2TypeDescriptions(this.mapper.get()).of(type));
-		this.treeWriter = new Derived<>(source, () -> new Jackson2TreeWriter(new MapperCopy(this.mapper.get())));
-		this.treeReader = new Derived<>(source, () -> new Jackson2TreeReader(new MapperCopy(this.mapper.get())));
+		this.treeWriter = new Derived<>(source,
+				() -> new Jackson2TreeWriter(createMapper(source.get(), UnaryOperator.identity())));
+		this.treeReader = new Derived<>(source,
+				() -> new Jackson2TreeReader(createMapper(source.get(), UnaryOperator.identity())));
 	}
 
 	/**
@@ -71,17 +65,17 @@ public class Jackson2MessageConverter implements GossipMessageConverter, TreeCon
 	 * @param mapper returns the same mapper each time, or {@code null} for the default
 	 * one; called for each conversion
 	 * @return the converter
-	 * @since 0.7.6
 	 */
 	public static Jackson2MessageConverter of(Supplier<@Nullable ObjectMapper> mapper) {
 		return new Jackson2MessageConverter(mapper);
 	}
 
-	private ObjectMapper createMapper(@Nullable ObjectMapper applicationMapper) {
+	private ObjectMapper createMapper(@Nullable ObjectMapper applicationMapper, UnaryOperator<ObjectMapper> overrides) {
 		ObjectMapper source = (applicationMapper != null
 				&& JsonFactory.FORMAT_NAME_JSON.equals(applicationMapper.getFactory().getFormatName()))
 						? applicationMapper : defaultMapper();
-		ObjectMapper copy = new MapperCopy(source).deactivateDefaultTyping()
+		ObjectMapper copy = overrides.apply(new MapperCopy(source))
+			.deactivateDefaultTyping()
 			.registerModule(this.naming.get())
 			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
 			.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);

@@ -19,7 +19,7 @@ import org.springframework.util.function.SingletonSupplier;
  * Converts messages to and from JSON with Jackson 3. It uses the application's mapper
  * settings, but does not truncate fractions to integers.
  */
-public class JacksonMessageConverter implements GossipMessageConverter, TreeConverter, CheckingConverter {
+public final class JacksonMessageConverter implements GossipMessageConverter, TreeConverter, CheckingConverter {
 
 	private static final DeserializationFeature[] EXACT_FIELDS = { DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
 			DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
@@ -44,18 +44,11 @@ public class JacksonMessageConverter implements GossipMessageConverter, TreeConv
 
 	private final Supplier<TreeReader> treeReader;
 
-	public JacksonMessageConverter(JsonMapper mapper) {
-		this(() -> mapper);
-	}
-
 	@SuppressWarnings("this-escape") // The suppliers run only after construction
 	private JacksonMessageConverter(Supplier<JsonMapper> source) {
-		this.mapper = new Derived<>(source, () -> JsonReader.keepingOffsets(source.get())
-			// Default typing would let a message choose which classes to instantiate
-			.deactivateDefaultTyping()
-			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-			.addModule(this.naming.get())
-			.build());
+		this.mapper = new Derived<>(source, () -> restricted(ExactValues.of(source.get())));
+		// Elixir code gets the forms of the application's own mapper
+		Supplier<JsonMapper> trees = new Derived<>(source, () -> restricted(JsonReader.keepingOffsets(source.get())));
 		this.reader = new Derived<>(source, () -> JsonReader.of(this.mapper.get()));
 		this.valueReader = new Derived<>(source,
 				() -> JsonReader.of(this.mapper.get()
@@ -66,18 +59,25 @@ public class JacksonMessageConverter implements GossipMessageConverter, TreeConv
 						.setDeserializerModifier(new Scalars(TreeCoercions.BYTES, TreeCoercions::refuseText)))
 					.build()));
 		this.check = new Derived<>(source, () -> this.reader.get().newCheck());
-		this.treeWriter = new Derived<>(source, () -> new TreeWriter(this.mapper.get()));
-		this.treeReader = new Derived<>(source, () -> new TreeReader(this.mapper.get()));
+		this.treeWriter = new Derived<>(source, () -> new TreeWriter(trees.get()));
+		this.treeReader = new Derived<>(source, () -> new TreeReader(trees.get()));
 	}
 
 	/**
 	 * Create a converter whose mapper need not exist yet.
 	 * @param mapper returns the same mapper each time; called for each conversion
 	 * @return the converter
-	 * @since 0.7.6
 	 */
 	public static JacksonMessageConverter of(Supplier<JsonMapper> mapper) {
 		return new JacksonMessageConverter(mapper);
+	}
+
+	private JsonMapper restricted(JsonMapper.Builder mapper) {
+		// Default typing would let a message choose which classes to instantiate
+		return mapper.deactivateDefaultTyping()
+			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+			.addModule(this.naming.get())
+			.build();
 	}
 
 	@Override

@@ -7,6 +7,7 @@ import java.util.function.Function;
 
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.support.CheckingConverter;
+import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import tools.jackson.core.JacksonException;
@@ -55,7 +56,7 @@ public final class JsonReader {
 	 * Copy a mapper so that it reads a time with its offset, and not in UTC. A mapper
 	 * that has a time zone writes and reads in that zone.
 	 */
-	public static JsonMapper.Builder keepingOffsets(JsonMapper mapper) {
+	static JsonMapper.Builder keepingOffsets(JsonMapper mapper) {
 		return mapper.deserializationConfig().hasExplicitTimeZone() ? mapper.rebuild()
 				: mapper.rebuild().disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE);
 	}
@@ -108,7 +109,8 @@ public final class JsonReader {
 			else {
 				logger.warn(message);
 			}
-			logger.debug("Failed to read the final fields of " + type, failure);
+			logger.debug("Failed to read the final fields of " + type,
+					(failure != null) ? LogText.sanitizeMessages(failure) : null);
 		}
 		return value;
 	}

@@ -28,12 +28,13 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /**
- * Warns once about each type that cannot arrive whole, judging by Jackson's description
- * of it. It never sees a value, and is quiet where the application has chosen what
- * travels. Thread-safe.
+ * Refuses a type of which nothing would be sent, and warns once about each other that
+ * cannot arrive whole, judging by Jackson's description of it. It never sees a value, and
+ * is quiet where the application has chosen what travels. Thread-safe.
  */
 final class TypeCheck implements CheckingConverter {
 
@@ -67,8 +68,10 @@ final class TypeCheck implements CheckingConverter {
 	}
 
 	private void check(Use use) {
-		if (this.checked.add(use)) {
+		if (!this.checked.contains(use)) {
 			List<Problem> problems = problems(use);
+			problems.forEach((problem) -> Assert.isTrue(!problem.certain(), problem::text));
+			this.checked.add(use);
 			if (!problems.isEmpty() && this.reported.add(use.type())) {
 				logger.warn(problems.stream().map(Problem::text).collect(Collectors.joining(" ")));
 			}
@@ -109,7 +112,7 @@ final class TypeCheck implements CheckingConverter {
 			return use.isAffectedBy(skipped || description.obstacle() == TypeDescription.Obstacle.MAP_KEY,
 					description.type())
 							? List.of(new Problem(text.formatted(sent, when, fix(description.obstacle(), description)),
-									skipped))
+									skipped, false))
 							: List.of();
 		}
 		List<Problem> problems = new ArrayList<>();
@@ -118,7 +121,7 @@ final class TypeCheck implements CheckingConverter {
 			problems.add(new Problem(
 					"%s does not arrive whole on nodes that declare this type%s: its JSON lacks %s. Annotate them with @JsonProperty, use a record, or add Lombok's @Jacksonized. Mark a field that need not travel with @JsonIgnore."
 						.formatted(sent, when, description.qualified(lost)),
-					false));
+					false, path.isEmpty() && description.written().isEmpty()));
 		}
 		for (TypeDescription.Property property : description.read()) {
 			if (!property.custom() && property.isAmong(description.written())) {
@@ -162,7 +165,7 @@ final class TypeCheck implements CheckingConverter {
 						&& explicit.access() != JsonProperty.Access.AUTO);
 	}
 
-	private record Problem(String text, boolean ofFinalFields) {
+	private record Problem(String text, boolean ofFinalFields, boolean certain) {
 	}
 
 	/**

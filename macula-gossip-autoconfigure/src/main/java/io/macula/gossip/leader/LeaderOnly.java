@@ -16,23 +16,46 @@ import org.springframework.aot.hint.annotation.Reflective;
  * running until it completes. As with {@code @Transactional}, a call from within the same
  * bean is not intercepted.
  * <p>
- * A start-up task, such as a runner or a listener for {@code ApplicationReadyEvent}, runs
- * once on each instance that comes to lead, so it must be safe to repeat. The skipped
- * first run of a {@code fixedDelay} or {@code fixedRate} job is caught up when the
- * instance leads, unless a leader has started the job since the instance joined. A missed
- * {@code cron} run is reported, and not caught up. The annotation has no effect on
- * {@code @PostConstruct} methods.
+ * A start-up task, such as a runner, a listener for {@code ApplicationReadyEvent} or a
+ * job with only {@code initialDelay}, runs once on each instance that comes to lead, so
+ * it must be safe to repeat. These run in their usual order, on a background thread. The
+ * skipped first run of a {@code fixedDelay} or {@code fixedRate} job is caught up when
+ * the instance leads, unless a leader has started the job since the instance joined.
+ * Missed {@code cron} runs are reported, and not caught up, because a partition could
+ * then make them run twice.
+ * <p>
+ * An {@code @Async} job checks for leadership when its thread starts it. A follower that
+ * skips a {@code @Transactional} job opens no transaction. A {@code @Retryable} job
+ * counts as running until its last attempt ends.
  * <p>
  * A new leader's listener gets the {@code NodeDownEvent} of its predecessor, and those
- * that came while there was no leader. It is skipped for an event with the reason
- * {@code STOPPED}, whose node may be alive. No other call is passed on, so do not
- * annotate a queue listener, a request mapping or a {@code @GossipHandler}.
+ * that came while there was no leader, on a background thread. A call for a silent node
+ * is held while this instance may be cut off. A held call runs outside its caller's
+ * transaction. Up to 1,024 calls wait, and dropped ones are logged. A waiting call is
+ * dropped if its node is up again. With a fixed node name, that can be a new process,
+ * which should release its own work when it starts.
+ * <p>
+ * A listener is skipped for an event with the reason {@code STOPPED}, whose node may be
+ * alive. Give it the event as its parameter. Otherwise it is also called for a node that
+ * is up again, and an asynchronous multicaster's calls are dropped instead of held. An
+ * {@code @Async} listener that passes on only the node's name must check the reason
+ * itself. If a plain listener calls the method just after the leader's crash, the call
+ * waits up to 3 seconds, but can still be lost.
+ * <p>
+ * No other call is passed on, so start-up fails for a broker listener, a request mapping
+ * or a {@code @GossipHandler}. It also fails where the annotation would have no effect:
+ * on a lifecycle callback such as {@code @PostConstruct}, on a method that
+ * {@code GossipListener.onEvent} calls, and on a bean that an ordered
+ * {@code BeanPostProcessor} needs. A standalone instance starts in these cases.
  * <p>
  * When the context closes, a running method gets
- * {@code spring.lifecycle.timeout-per-shutdown-phase}, up to 20 seconds. A start-up task
- * is interrupted instead. The successor starts at once, but skips a method while its
- * predecessor still runs it. Start-up fails unless {@code macula.gossip.leader.enabled}
- * or {@code macula.gossip.standalone} is set.
+ * {@code spring.lifecycle.timeout-per-shutdown-phase}, up to 20 seconds. Connection
+ * factories still run meanwhile, but a {@code SmartLifecycle} in its default phase has
+ * stopped. A start-up task is interrupted instead. A method that closes the context is
+ * not awaited; if it asks another thread to close it, it must not wait for that thread.
+ * The successor starts at once, but skips a method while its predecessor still runs it,
+ * and for 20 seconds more if the method outlives their link. Start-up fails unless
+ * {@code macula.gossip.leader.enabled} or {@code macula.gossip.standalone} is set.
  */
 @Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
 @Retention(RetentionPolicy.RUNTIME)

@@ -9,6 +9,10 @@ import io.macula.gossip.NodeName;
  * is not a lock, because each side of a partition has its own. The bean exists if
  * {@code macula.gossip.leader.enabled} or {@code macula.gossip.standalone} is set.
  * Thread-safe; no method waits for another node.
+ * <p>
+ * With a raised failure-detection timeout, a paused leader that has been replaced can
+ * report that it leads until it reads its closed links, usually for a few milliseconds.
+ * {@link LeaderOnly} waits for that.
  */
 public interface Leadership {
 

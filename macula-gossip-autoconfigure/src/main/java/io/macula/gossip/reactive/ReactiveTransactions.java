@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
 
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.NoTransactionException;
@@ -28,7 +29,10 @@ public final class ReactiveTransactions {
 	 * @param action the action, which does not run after a rollback or a failed commit
 	 */
 	public static Mono<Void> afterCommit(Runnable action) {
-		return register(() -> action, (committed) -> List.of(new AfterCommit(committed)));
+		return Mono.deferContextual((context) -> register(() -> () -> {
+			BeforeAction.in(context).run();
+			action.run();
+		}, (committed) -> List.of(new AfterCommit(committed))));
 	}
 
 	/**
@@ -39,12 +43,17 @@ public final class ReactiveTransactions {
 	 * @param committed also runs after a commit, before the application's
 	 * {@code afterCommit} callbacks, if there are any. The end is not reported if one of
 	 * them fails.
+	 * @param beforeAction runs before each action that the result defers with
+	 * {@link #afterCommit}
 	 * @return a result of the same type
 	 */
-	public static Object follow(Object result, Supplier<Runnable> subscribed, Runnable committed) {
+	public static Object follow(Object result, Supplier<Runnable> subscribed, Runnable committed,
+			Runnable beforeAction) {
 		Mono<Void> registration = register(subscribed,
 				(ended) -> List.of(new AfterEnd(ended, committed), new CallbackCheck()));
-		return ReactiveMethod.Publishers.convert(registration.thenMany(ReactiveMethod.Publishers.toFlux(result)),
+		return ReactiveMethod.Publishers.convert(registration.thenMany(ReactiveMethod.Publishers.toFlux(result))
+			.contextWrite((context) -> context.put(BeforeAction.class,
+					new BeforeAction(beforeAction, BeforeAction.in(context)))),
 				result.getClass());
 	}
 
@@ -147,6 +156,24 @@ public final class ReactiveTransactions {
 				.doOnNext((each) -> each.committed().run())
 				.then()
 				.onErrorComplete();
+		}
+
+	}
+
+	/**
+	 * What the methods around a subscriber do before its deferred action.
+	 */
+	private record BeforeAction(Runnable inner, Runnable outer) implements Runnable {
+
+		static Runnable in(ContextView context) {
+			return context.<Runnable>getOrEmpty(BeforeAction.class).orElse(() -> {
+			});
+		}
+
+		@Override
+		public void run() {
+			this.inner.run();
+			this.outer.run();
 		}
 
 	}

@@ -23,7 +23,7 @@ class GossipEndpointTests {
 
 	private final GossipClusterService stopped = TestGossipClusterService.create("audit", false, List.of());
 
-	private final GossipEndpoint endpoint = new GossipEndpoint(List.of(this.service, this.stopped));
+	private final GossipEndpoint endpoint = TestGossipClusterService.endpoint(List.of(this.service, this.stopped));
 
 	@Test
 	void shouldListAllClusters() {
@@ -52,13 +52,14 @@ class GossipEndpointTests {
 		assertThat(cluster.members()).containsExactly(
 				new GossipEndpoint.MemberDescriptor("DISCOVERED@h", "discovered", "127.0.0.1",
 						TestGossipClusterService.TIME, null, TestGossipClusterService.TIME.plusSeconds(2),
-						"no announcement for 5000 ms", Map.of(), null, false),
+						"no announcement for 5000 ms", Map.of(), null, false, false),
 				new GossipEndpoint.MemberDescriptor("CONNECTED@h", "connected", "127.0.0.1",
 						TestGossipClusterService.TIME, TestGossipClusterService.TIME.plusSeconds(1),
-						TestGossipClusterService.TIME.plusSeconds(2), null, Map.of("zone", "a"), "orders", true),
+						TestGossipClusterService.TIME.plusSeconds(2), null, Map.of("zone", "a"), "orders", true, false),
 				new GossipEndpoint.MemberDescriptor("SUSPECTED@h", "suspected", "127.0.0.1",
 						TestGossipClusterService.TIME, TestGossipClusterService.TIME.plusSeconds(1),
-						TestGossipClusterService.TIME.plusSeconds(2), null, Map.of("zone", "a"), "orders", true));
+						TestGossipClusterService.TIME.plusSeconds(2), null, Map.of("zone", "a"), "orders", true,
+						false));
 	}
 
 	@Test
@@ -89,7 +90,8 @@ class GossipEndpointTests {
 
 	@Test
 	void constructorShouldThrowWhenTwoClustersHaveTheSameName() {
-		assertThatIllegalArgumentException().isThrownBy(() -> new GossipEndpoint(List.of(this.service, this.service)))
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> TestGossipClusterService.endpoint(List.of(this.service, this.service)))
 			.withMessageContainingAll("'default'", "GossipClusterBuilder", "cluster(name)");
 	}
 

@@ -91,7 +91,7 @@ class GossipMetricsTests {
 	void shouldCountEventsByType() {
 		GossipNode node = this.service.getNodes().get(0);
 		this.metrics.onApplicationEvent(new NodeUpEvent(this.service, node));
-		this.metrics.onApplicationEvent(new NodeDownEvent(this.service, node, NodeDownReason.LEFT));
+		this.metrics.onApplicationEvent(new NodeDownEvent(this.service, node, NodeDownReason.LEFT, true));
 		this.metrics.onApplicationEvent(new NodeUpEvent(this.service, node));
 		assertThat(events("up")).isEqualTo(2);
 		assertThat(events("down")).isEqualTo(1);
@@ -108,7 +108,8 @@ class GossipMetricsTests {
 		GossipNode node = this.service.getNodes().get(0);
 		this.metrics.onApplicationEvent(new NodeDownEvent(this.service, node, NodeDownReason.LINK_CLOSED, true));
 		for (NodeDownReason reason : NodeDownReason.values()) {
-			this.metrics.onApplicationEvent(new NodeDownEvent(this.service, node, reason));
+			this.metrics
+				.onApplicationEvent(new NodeDownEvent(this.service, node, reason, reason == NodeDownReason.LEFT));
 		}
 		assertThat(series).extracting(FunctionCounter::count).containsExactly(2.0, 3.0);
 	}

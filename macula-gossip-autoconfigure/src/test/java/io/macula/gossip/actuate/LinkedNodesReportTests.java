@@ -26,7 +26,7 @@ class LinkedNodesReportTests {
 			nodes.start("a@127.0.0.1", UnaryOperator.identity());
 			GossipClusterService node = nodes.start("b@127.0.0.1", viaSeed);
 			nodes.start("c@127.0.0.1", viaSeed);
-			GossipEndpoint endpoint = new GossipEndpoint(List.of(node));
+			GossipEndpoint endpoint = TestGossipClusterService.endpoint(List.of(node));
 			SimpleMeterRegistry meters = new SimpleMeterRegistry();
 			new GossipMetrics(List.of(node)).bindTo(meters);
 			Awaitility.await().untilAsserted(() -> {

@@ -34,7 +34,7 @@ class MessageObservationsTests {
 
 	private final List<Observation.Context> observed = new ArrayList<>();
 
-	private final MessageObservations observations = new MessageObservations(this.registry);
+	private final MessageObservations observations = MessageObservations.of(() -> this.registry);
 
 	@BeforeEach
 	void observe() {

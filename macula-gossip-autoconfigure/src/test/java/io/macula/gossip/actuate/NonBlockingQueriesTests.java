@@ -54,7 +54,8 @@ class NonBlockingQueriesTests {
 			assertThat(node.getConnected()).hasSize(1);
 			assertThat(node.explain(other.getNodeName()).get(0)).startsWith("It has been up since");
 			assertThat(new GossipHealthIndicator(node, 1).health().getStatus()).isEqualTo(Status.UP);
-			assertThat(new GossipEndpoint(Set.of(node)).gossip().clusters().get("default").members()).hasSize(1);
+			assertThat(TestGossipClusterService.endpoint(Set.of(node)).gossip().clusters().get("default").members())
+				.hasSize(1);
 			assertThat(meters.get("macula.gossip.nodes").tag("state", "connected").gauge()).extracting(Gauge::value)
 				.isEqualTo(1.0);
 			assertThat(lock(node).isLocked()).isTrue();

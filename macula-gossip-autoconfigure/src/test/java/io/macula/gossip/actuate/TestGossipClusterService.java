@@ -3,8 +3,10 @@ package io.macula.gossip.actuate;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,6 +55,11 @@ final class TestGossipClusterService {
 			.problems(problems)
 			.build());
 		return service;
+	}
+
+	static GossipEndpoint endpoint(Collection<GossipClusterService> services) {
+		return new GossipEndpoint(services, (service) -> Optional.empty(), (service) -> List.of(),
+				(service) -> List.of());
 	}
 
 	private static GossipNode node(NodeState state) {

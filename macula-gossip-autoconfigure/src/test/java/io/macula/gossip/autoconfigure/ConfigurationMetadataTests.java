@@ -53,13 +53,6 @@ class ConfigurationMetadataTests {
 				.doesNotStartWith("A "));
 	}
 
-	@Test
-	void minimumPeersShouldBeDeprecatedInFavourOfMinimumNodes() {
-		List<String> replacements = this.metadata
-			.read("$.properties[?(@.name == 'macula.gossip.health.minimum-peers')].deprecation.replacement");
-		assertThat(replacements).containsExactly("macula.gossip.health.minimum-nodes");
-	}
-
 	/**
 	 * Spring Boot's configuration processor cannot read the Javadoc of the settings
 	 * classes, because they are in another jar. The additional metadata file therefore
@@ -113,7 +106,7 @@ class ConfigurationMetadataTests {
 	@Test
 	void propertyWithoutADefaultShouldDocumentWhatHappensWhenItIsUnset() {
 		assertThat(gossipProperties()).filteredOn((property) -> property.get("defaultValue") == null)
-			.filteredOn((property) -> !isCollection(property) && property.get("deprecation") == null)
+			.filteredOn((property) -> !isCollection(property))
 			.isNotEmpty()
 			.allSatisfy((property) -> assertThat((String) property.get("description"))
 				.as("description of property %s", property.get("name"))

@@ -70,10 +70,9 @@ class ConfigurationMistakesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "secret={cipher}AQBhush", "secret=ENC(hush)", "secret=${sm://hush}", "secret=${sm@hush}",
-			"secret=@hush.key@", "secret=#{hush}", "distribution.cookie={cipher}hush",
-			"distribution.accepted-cookies[0]={{hush}}", "distribution.accepted-cookies=old,ENC(hush)" })
-	void warningAboutAnUndecryptedSecretOrCookieShouldNotRevealIt(String line) {
+	@ValueSource(
+			strings = { "distribution.accepted-cookies[0]={{hush}}", "distribution.accepted-cookies=old,ENC(hush)" })
+	void warningAboutAnUndecryptedAcceptedKeyShouldNotRevealIt(String line) {
 		properties(line)
 			.run((context) -> assertThat(this.output).contains("was not decrypted or resolved").doesNotContain("hush"));
 	}
@@ -133,15 +132,6 @@ class ConfigurationMistakesTests {
 			.singleElement()
 			.asString()
 			.contains("'UNSET'");
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "$HUSH", "$(HUSH)", "%HUSH%" })
-	void startUpShouldWarnWhenASecretLooksLikeAShellVariable(String value) {
-		assertThat(warnings(properties("secret=" + value))).singleElement()
-			.asString()
-			.contains("${NAME}")
-			.doesNotContain("HUSH");
 	}
 
 	@ParameterizedTest
@@ -282,7 +272,7 @@ class ConfigurationMistakesTests {
 				  nodeName: ${NAME:a@127.0.0.1}
 				  metadata: { version: 1.5, build: 42, canary: true, quoted: "1.10", some.secret: x }
 				  distribution: { connect_timeout: 5s, tick-time: 60000 }
-				  health.minimum-peers: 1""");
+				  health.minimum-nodes: 1""");
 		assertThat(warnings(environment(runner,
 				Map.of("MACULA_GOSSIP_OLD_SECRET", "old", "MACULA_GOSSIP_MAX_NODES", "9",
 						"MACULA_GOSSIP_FAILUREDETECTION_PROBETIMEOUT", "2s", "MACULA_GOSSIP_PEERS_0", "127.0.0.1",

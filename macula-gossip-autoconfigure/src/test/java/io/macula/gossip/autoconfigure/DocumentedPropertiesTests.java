@@ -77,7 +77,7 @@ class DocumentedPropertiesTests {
 			.results()
 			.forEach((row) -> documented.put(row.group(1).replace(".*", ""), row.group(2).strip()));
 		Map<String, Object> defaults = properties("@.defaultValue", "defaultValue");
-		assertThat(documented.keySet()).isEqualTo(properties("!@.deprecation", "name").keySet());
+		assertThat(documented.keySet()).isEqualTo(properties("@.name", "name").keySet());
 		defaults
 			.forEach((name, value) -> assertThat(documented).as("properties.md shows the actual default of %s", name)
 				.containsEntry(name, "`" + value + "`"));
@@ -85,7 +85,7 @@ class DocumentedPropertiesTests {
 
 	@Test
 	void configpropsEndpointShouldShowEveryDocumentedGroup() throws IOException {
-		List<String> groups = properties("!@.deprecation", "name").keySet()
+		List<String> groups = properties("@.name", "name").keySet()
 			.stream()
 			.filter((name) -> name.contains("."))
 			.map((name) -> Conventions.attributeNameToPropertyName(name.substring(0, name.lastIndexOf('.'))))
@@ -109,7 +109,7 @@ class DocumentedPropertiesTests {
 
 	@Test
 	void everyDocumentedPropertyShouldExist() throws IOException {
-		Set<String> known = new TreeSet<>(properties("!@.deprecation", "name").keySet());
+		Set<String> known = new TreeSet<>(properties("@.name", "name").keySet());
 		known.addAll(meters());
 
 		known.add(ServiceMetadata.HEALTH_PATH);

@@ -40,6 +40,7 @@ import org.springframework.boot.micrometer.metrics.autoconfigure.export.simple.S
 import org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.util.function.SingletonSupplier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -81,7 +82,7 @@ class GossipMessagingAutoConfigurationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "\1\2\3", "AQID" })
 	void messageShouldBeRejectedWhenABinaryFieldContainsText(String text) {
-		MessageCodec codec = new MessageCodec(new JacksonMessageConverter(JsonMapper.shared()));
+		MessageCodec codec = new MessageCodec(JacksonMessageConverter.of(JsonMapper::shared));
 		for (Class<?> type : List.of(Bytes.class, BoxedBytes.class, BufferedBytes.class)) {
 			assertUnreadable(codec, MapTerm.of(AtomTerm.of("data"), BinaryTerm.ofUtf8(text)), type);
 			assertUnreadable(codec, codec.write(Map.of("data", text), true), type);
@@ -99,7 +100,7 @@ class GossipMessagingAutoConfigurationTests {
 
 	@Test
 	void whenValueHasTheWrongTypeShouldRejectItInsteadOfCoercingIt() {
-		MessageCodec codec = new MessageCodec(new JacksonMessageConverter(JsonMapper.shared()));
+		MessageCodec codec = new MessageCodec(JacksonMessageConverter.of(JsonMapper::shared));
 		assertUnreadable(codec, codec.write(new double[] { 1.9 }, true), int[].class);
 		assertUnreadable(codec, codec.write(Map.of("unitPrice", 1.9), true), Price.class);
 		assertUnreadable(codec, codec.write(Map.of("unitPrice", "5"), true), Price.class);
@@ -115,7 +116,7 @@ class GossipMessagingAutoConfigurationTests {
 			.activateDefaultTyping(BasicPolymorphicTypeValidator.builder().allowIfSubType(Object.class).build(),
 					DefaultTyping.NON_FINAL_AND_ENUMS)
 			.build();
-		GossipMessageConverter converter = new JacksonMessageConverter(mapper);
+		GossipMessageConverter converter = JacksonMessageConverter.of(() -> mapper);
 		assertThat(converter.read("[\"java.time.Instant\",7]".getBytes(StandardCharsets.UTF_8), Object.class))
 			.isEqualTo(List.of("java.time.Instant", 7));
 		assertThat(json(converter)).isEqualTo("{\"unitPrice\":7}");
@@ -123,8 +124,8 @@ class GossipMessagingAutoConfigurationTests {
 
 	@Test
 	void recordShouldRoundTrip() {
-		MessageCodec codec = new MessageCodec(
-				new JacksonMessageConverter(JsonMapper.builder().enable(EnumFeature.WRITE_ENUMS_USING_INDEX).build()));
+		MessageCodec codec = new MessageCodec(JacksonMessageConverter
+			.of(SingletonSupplier.of(() -> JsonMapper.builder().enable(EnumFeature.WRITE_ENUMS_USING_INDEX).build())));
 		Dates dates = new Dates(DayOfWeek.MONDAY, Instant.ofEpochSecond(1, 1), Duration.ofMillis(1), Double.NaN, 7,
 				Map.of(1, 2.0));
 		assertThat(codec.read(codec.write(dates, true), Dates.class)).isEqualTo(dates);

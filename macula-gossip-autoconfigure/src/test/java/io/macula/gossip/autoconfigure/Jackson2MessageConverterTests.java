@@ -29,7 +29,7 @@ class Jackson2MessageConverterTests {
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner().withConfiguration(
 			AutoConfigurations.of(GossipJackson2AutoConfiguration.class, GossipJacksonAutoConfiguration.class));
 
-	private final MessageCodec codec = new MessageCodec(new Jackson2MessageConverter(null));
+	private final MessageCodec codec = new MessageCodec(Jackson2MessageConverter.of(() -> null));
 
 	@Test
 	void whenJackson2And3ArePresentOnSpringBoot4ShouldUseJackson3() {
@@ -54,7 +54,7 @@ class Jackson2MessageConverterTests {
 				BasicPolymorphicTypeValidator.builder().allowIfSubType(Object.class).build(),
 				ObjectMapper.DefaultTyping.NON_FINAL);
 		byte[] json = "[\"java.util.Date\",7]".getBytes(StandardCharsets.UTF_8);
-		assertThat(new Jackson2MessageConverter(mapper).read(json, Object.class))
+		assertThat(Jackson2MessageConverter.of(() -> mapper).read(json, Object.class))
 			.isEqualTo(List.of("java.util.Date", 7));
 	}
 

@@ -21,6 +21,8 @@ import tools.jackson.databind.PropertyNamingStrategy;
 import tools.jackson.databind.cfg.PackageVersion;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.util.function.SingletonSupplier;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -34,12 +36,15 @@ class NamingStrategyTests {
 	static Stream<GossipMessageConverter> converters() throws IllegalAccessException {
 		List<GossipMessageConverter> converters = new ArrayList<>();
 		for (Field strategy : PropertyNamingStrategies.class.getFields()) {
-			converters.add(new JacksonMessageConverter(
-					JsonMapper.builder().propertyNamingStrategy((PropertyNamingStrategy) strategy.get(null)).build()));
+			JsonMapper mapper = JsonMapper.builder()
+				.propertyNamingStrategy((PropertyNamingStrategy) strategy.get(null))
+				.build();
+			converters.add(JacksonMessageConverter.of(() -> mapper));
 		}
-		converters.add(new Jackson2MessageConverter(null));
-		converters.add(new Jackson2MessageConverter(new com.fasterxml.jackson.databind.ObjectMapper()
-			.setPropertyNamingStrategy(com.fasterxml.jackson.databind.PropertyNamingStrategies.SNAKE_CASE)));
+		converters.add(Jackson2MessageConverter.of(() -> null));
+		converters.add(
+				Jackson2MessageConverter.of(SingletonSupplier.of(() -> new com.fasterxml.jackson.databind.ObjectMapper()
+					.setPropertyNamingStrategy(com.fasterxml.jackson.databind.PropertyNamingStrategies.SNAKE_CASE))));
 		return converters.stream();
 	}
 

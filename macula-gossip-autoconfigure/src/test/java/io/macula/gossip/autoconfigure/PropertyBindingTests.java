@@ -122,11 +122,9 @@ class PropertyBindingTests {
 	@Test
 	void everyPropertyShouldBeAppliedToTheRunningService() {
 		Set<String> names = metadata();
-		// SslBundleLinkTests covers the SSL properties, and a separate test below covers
-		// health.minimum-peers
+		// SslBundleLinkTests covers the SSL properties
 		names.remove("distribution.ssl.bundle");
 		names.remove("distribution.ssl.verify-host");
-		names.remove("health.minimum-peers");
 		// Covered by the discovery-tests module
 		names.remove("discovery.enabled");
 		names.remove("discovery.order");
@@ -154,14 +152,6 @@ class PropertyBindingTests {
 					"macula.gossip.interfaces=127.0.0.1", "macula.gossip.ttl=0")
 			.run((context) -> assertThat(service(context).getStatus().connectionMode())
 				.isEqualTo(ConnectionMode.HEARTBEAT));
-	}
-
-	@Test
-	void deprecatedMinimumPeersPropertyShouldStillBind() {
-		this.contextRunner
-			.withPropertyValues("macula.gossip.health.minimum-peers=3", "macula.gossip.connection-mode=heartbeat",
-					"macula.gossip.port=" + PORT, "macula.gossip.interfaces=127.0.0.1", "macula.gossip.ttl=0")
-			.run((context) -> assertThat(healthProblems(context)).contains("requires 3"));
 	}
 
 	private void bind(String name, Object value, Function<ApplicationContext, Object> read, Object expected) {

@@ -25,6 +25,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.util.function.SingletonSupplier;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
@@ -35,11 +37,12 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 class ElixirConversionTests {
 
 	static Stream<GossipMessageConverter> converters() {
-		return Stream.of(new JacksonMessageConverter(new JsonMapper()), new Jackson2MessageConverter(null),
-				new JacksonMessageConverter(JsonMapper.builder()
+		return Stream.of(JacksonMessageConverter.of(SingletonSupplier.of(() -> new JsonMapper())),
+				Jackson2MessageConverter.of(() -> null),
+				JacksonMessageConverter.of(SingletonSupplier.of(() -> JsonMapper.builder()
 					.propertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE)
 					.changeDefaultPropertyInclusion((value) -> value.withValueInclusion(JsonInclude.Include.NON_NULL))
-					.build()));
+					.build())));
 	}
 
 	@ParameterizedTest

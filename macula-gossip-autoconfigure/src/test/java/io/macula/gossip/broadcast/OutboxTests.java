@@ -10,8 +10,7 @@ import java.util.stream.IntStream;
 import io.macula.gossip.CallException;
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.broadcast.SimulatedChannel.InTransit;
-import io.macula.gossip.etf.MapTerm;
-import io.macula.gossip.etf.Term;
+import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.testing.Seed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -240,21 +239,18 @@ class OutboxTests {
 		assertThat(receipts).map(OutboxTests::isDelivered).containsExactly(true, true, false);
 	}
 
-	@Test
-	void outboxShouldUseTheOldFormatWhenTheReceiverRunsAnOlderRelease() throws Exception {
-		this.channel.handler = (message) -> {
-			assertThat(message.body(Term.class)).isInstanceOf(MapTerm.class);
-			return BatchFormat.response(1);
-		};
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void refusalShouldNotBeADelivery(boolean withRanges) throws Exception {
+		this.channel.handler = (message) -> withRanges ? Confirmation.write(0, ListTerm.EMPTY) : Confirmation.write(0);
 		this.channel.outbox.connected(0);
-		List<CompletableFuture<Receipt>> receipts = List.of(this.channel.publish(1), this.channel.publish(1),
-				this.channel.publish(LARGE));
-		while (!this.channel.network.isEmpty()) {
-			this.channel.pass(SendWindow.CALL_INTERVAL_NANOS);
-			assertThat(this.channel.network).extracting(InTransit::isCall).containsExactly(true);
-			this.channel.deliverOne();
-		}
-		assertThat(receipts).map(OutboxTests::isDelivered).containsExactly(true, false, true);
+		CompletableFuture<Receipt> refused = this.channel.publish(1);
+		this.channel.settle();
+		this.channel.restartReceiver();
+		CompletableFuture<Receipt> accepted = this.channel.publish(1);
+		this.channel.settle();
+		assertThat(List.of(refused, accepted)).map(OutboxTests::isDelivered).containsExactly(false, true);
+		assertThat(this.channel.received).containsExactly("3");
 	}
 
 	@Test

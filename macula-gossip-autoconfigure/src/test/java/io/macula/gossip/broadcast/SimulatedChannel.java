@@ -76,8 +76,8 @@ final class SimulatedChannel implements Receiver {
 		given(this.cluster.getMessenger()).willReturn(messenger);
 		given(this.cluster.getStatus()).willReturn(mock(GossipStatus.class));
 		given(this.cluster.getTrustedNodes()).willReturn(Collections.<GossipNode>nCopies(nodes, null));
-		this.outbox = new Outbox(NODE, new BatchSender(this.cluster, "events", new BatchFormat(null)), this.timer,
-				() -> this.now);
+		this.outbox = new Outbox(NODE, Outbox.newStream(),
+				new BatchSender(this.cluster, "events", new BatchFormat(null)), this.timer, () -> this.now);
 		restartReceiver();
 	}
 

@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  * for the other. The hyphens pad both to the same length, a multiple of 16 bytes.
  * <p>
  * A nonce ends with the bytes {@code TLS?}. A node that encrypts links changes them to
- * {@code TLS!} in its response, under the MAC. Earlier releases echo the nonce as it is,
- * and get their own back unchanged.
+ * {@code TLS!} in its response, under the MAC. Any other nonce is echoed as it is.
  * <p>
  * Neither message contains a {@code |}, because Erlang's macula ignores datagrams without
  * one. libcluster with a secret logs a warning for datagrams whose length is not a

@@ -1,5 +1,7 @@
 package io.macula.gossip.distribution;
 
+import java.net.InetAddress;
+
 import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,17 @@ public interface MessageHandler {
 	 */
 	default @Nullable Term tryHandle(Message message) {
 		return null;
+	}
+
+	/**
+	 * Return whether a node may send to this handler. Called on the link's reader thread,
+	 * before the message is decoded.
+	 * @param sender the node
+	 * @param address its address on the link
+	 * @return {@code false} to drop the message, and fail its call
+	 */
+	default boolean accepts(NodeName sender, InetAddress address) {
+		return true;
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.macula.gossip.etf;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,6 +150,10 @@ public sealed interface Term permits AtomTerm, IntegerTerm, FloatTerm, BinaryTer
 		}
 		if (value instanceof Map<?, ?> map) {
 			return ofMap(map);
+		}
+		if (value instanceof BigDecimal) {
+			throw new IllegalArgumentException(
+					"Cannot convert a java.math.BigDecimal to a term, because an Erlang float would round it; send it as a String");
 		}
 		throw new IllegalArgumentException("Cannot convert " + value.getClass().getName()
 				+ " to a term; supported types are Term, String, Boolean, Byte, Short, Integer, Long, BigInteger, Float, Double, byte[], List and Map");

@@ -23,6 +23,7 @@ import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.support.DeferredConverter;
+import io.macula.gossip.support.JsonLimits;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
@@ -42,12 +43,6 @@ public final class Conversion {
 			BigInteger.class);
 
 	private static final double MAX_EXACT_INTEGER = 1L << 53;
-
-	/**
-	 * Maximum bit length of a number that is converted to another number type or to JSON.
-	 * It is about 1,000 digits, the most that Jackson reads.
-	 */
-	private static final int MAX_BITS = 3_300;
 
 	private final @Nullable GossipMessageConverter converter;
 
@@ -105,7 +100,7 @@ public final class Conversion {
 	}
 
 	private static @Nullable Number number(Number value, Class<?> raw) {
-		if (isLarge(value)) {
+		if (JsonLimits.isLargeNumber(value)) {
 			return null;
 		}
 		if (raw == BigDecimal.class) {
@@ -268,6 +263,11 @@ public final class Conversion {
 		if (converter == null || !isJsonSafe(value)) {
 			throw mismatch(value, type);
 		}
+		if (JsonLimits.isTooLargeToConvert(value)) {
+			throw new UnreadableMessageException(
+					"%s: as JSON it exceeds a sixteenth of the heap, %d bytes. Send less, or raise -Xmx"
+						.formatted(mismatch(value, type).getMessage(), JsonLimits.MAX_CONVERTED_BYTES));
+		}
 		try {
 			return converter.convert(value, type.getType());
 		}
@@ -288,13 +288,7 @@ public final class Conversion {
 		if (value instanceof Collection<?> values) {
 			return values.stream().allMatch(Conversion::isJsonSafe);
 		}
-		return !(value instanceof byte[] || value instanceof Term) && !isLarge(value);
-	}
-
-	private static boolean isLarge(@Nullable Object value) {
-		BigInteger digits = (value instanceof BigDecimal number) ? number.unscaledValue()
-				: (value instanceof BigInteger number) ? number : BigInteger.ZERO;
-		return digits.bitLength() > MAX_BITS;
+		return !(value instanceof byte[] || value instanceof Term) && !JsonLimits.isLargeNumber(value);
 	}
 
 	public static Map.Entry<@Nullable Object, @Nullable Object> entry(@Nullable Object key, @Nullable Object value) {

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.util.Collections;
 
 /**
  * Recognizes the configured hosts and interfaces that keep traffic on this machine. It
@@ -63,6 +64,26 @@ public final class ThisMachine {
 		}
 		catch (SocketException ex) {
 			return false;
+		}
+	}
+
+	/**
+	 * Return whether no interface that is up has an address that another machine could
+	 * use. Link-local addresses do not count, because idle tunnels have them.
+	 */
+	public static boolean hasOnlyLoopback() {
+		try {
+			for (NetworkInterface each : Collections.list(NetworkInterface.getNetworkInterfaces())) {
+				if (each.isUp() && each.inetAddresses()
+					.anyMatch((address) -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())) {
+					return false;
+				}
+			}
+			return true;
+		}
+		catch (SocketException ex) {
+			// The JDK throws this if there is no interface at all
+			return true;
 		}
 	}
 

@@ -16,7 +16,7 @@ import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.peers.FixedPeers;
 import io.macula.gossip.service.peers.PeerAddress;
-import io.macula.gossip.support.Advisory;
+import io.macula.gossip.transport.Transport;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,8 @@ public final class DistinctClusters {
 	 * @param services the services, keyed by a label for error messages, such as the bean
 	 * name
 	 * @throws GossipConfigurationException if two of them have the same name, share
-	 * group, port and key on an interface, or cannot both be reached
+	 * group, port and key on an interface, share a peer and a key, or cannot both be
+	 * reached
 	 */
 	public static void check(Map<String, ? extends GossipClusterService> services) {
 		List<Named> seen = new ArrayList<>();
@@ -72,6 +73,7 @@ public final class DistinctClusters {
 								first.settings.group().getAddress().getHostAddress(), first.settings.group().getPort()),
 					"Give one of them a different port, addr or secret.");
 		}
+		checkPeers(first.settings, second.settings);
 		checkReachable(first.settings, second.settings);
 	}
 
@@ -87,9 +89,6 @@ public final class DistinctClusters {
 			logger.warn(both
 					+ "share UDP port %d and have peers, so a unicast datagram from another host reaches only one of them. Give one of them a different port, unless every node to be discovered replies to this node's announcements"
 						.formatted(first.group().getPort()));
-		}
-		else {
-			Advisory.check("the peers of the clusters", () -> checkPeers(both, first, second));
 		}
 		if (first.cookies() == null || second.cookies() == null) {
 			return;
@@ -114,17 +113,26 @@ public final class DistinctClusters {
 	 * Each builder starts with the configured peers, and an entry with a port keeps that
 	 * port in every cluster.
 	 */
-	private static void checkPeers(String both, GossipSettings first, GossipSettings second) {
+	private static void checkPeers(GossipSettings first, GossipSettings second) {
 		List<PeerAddress> others = fixedPeers(second);
 		List<String> shared = fixedPeers(first).stream()
 			.filter((peer) -> others.stream()
 				.anyMatch((other) -> other.port() == peer.port() && other.host().equalsIgnoreCase(peer.host())))
 			.map(PeerAddress::text)
 			.toList();
-		if (!shared.isEmpty()) {
-			logger.warn(both
-					+ "both announce to %s. Remove the ports from macula.gossip.peers, so that each cluster uses its own port, or give each builder its own peers(...)"
-						.formatted(String.join(", ", shared)));
+		if (shared.isEmpty()) {
+			return;
+		}
+		String problem = "The clusters '%s' and '%s' both announce to %s".formatted(first.cluster(), second.cluster(),
+				String.join(", ", shared));
+		String remedy = "Give each cluster its own port and remove the ports from macula.gossip.peers, or give each builder its own peers(...).";
+		if (startsOnSockets(first) && startsOnSockets(second) && shareKey(first, second)
+				&& !areKeptApart(first.environment(), second.environment())) {
+			throw new GossipConfigurationException("peers",
+					problem + " with the same key or none, so they would merge.", remedy);
+		}
+		if (first.group().getPort() != second.group().getPort()) {
+			logger.warn(problem + ". " + remedy);
 		}
 	}
 
@@ -142,8 +150,20 @@ public final class DistinctClusters {
 
 	private static boolean wouldMerge(GossipSettings first, GossipSettings second) {
 		return first.group().equals(second.group()) && shareInterfaces(first.interfaces(), second.interfaces())
-				&& (acceptsAnnouncements(first, second) || acceptsAnnouncements(second, first))
+				&& shareKey(first, second);
+	}
+
+	private static boolean shareKey(GossipSettings first, GossipSettings second) {
+		return (acceptsAnnouncements(first, second) || acceptsAnnouncements(second, first))
 				&& canLink(first.cookies(), second.cookies());
+	}
+
+	private static boolean startsOnSockets(GossipSettings settings) {
+		return settings.autoStartup() && settings.transport() == Transport.sockets();
+	}
+
+	private static boolean areKeptApart(@Nullable String environment, @Nullable String other) {
+		return environment != null && other != null && !environment.equals(other);
 	}
 
 	/**

@@ -19,7 +19,6 @@ import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.Protocol;
-import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 
@@ -30,29 +29,22 @@ import org.springframework.scheduling.TaskScheduler;
  * Builder for a {@link GossipClusterService}, usable with or without auto-configuration.
  * Every setting except the {@code TaskScheduler} has a default. Values are validated by
  * {@link #build()}. Not thread-safe.
+ * <p>
+ * A node uses a missing interface within a second of its return, and notices a new one
+ * within four intervals. A changed default route does not move the node. Links and the
+ * embedded EPMD bind all addresses, but close connections to those of unused interfaces
+ * before reading.
+ * <p>
+ * Linked nodes with a key announce to the last address of an unreachable member for 24
+ * hours, so that they link again after a partition. A node without an environment that
+ * reaches two environments takes requests and events from both, can lead for both, and
+ * logs a warning.
+ * <p>
+ * The UDP receiver, the interface monitor, the embedded EPMD and the threads that prepare
+ * keys are always platform threads. A custom {@code ThreadFactory} does not apply to
+ * them. An application that pins every carrier thread looks paused to other nodes.
  */
 public final class GossipClusterBuilder {
-
-	/**
-	 * Default UDP port.
-	 * @deprecated leave the setting unset to use its default
-	 */
-	@Deprecated(since = "0.1.0")
-	public static final int DEFAULT_PORT = GossipSettings.DEFAULT_PORT;
-
-	/**
-	 * Default time between announcements.
-	 * @deprecated leave the setting unset to use its default
-	 */
-	@Deprecated(since = "0.1.0")
-	public static final Duration DEFAULT_INTERVAL = GossipOptions.DEFAULT_INTERVAL;
-
-	/**
-	 * Default maximum number of tracked nodes.
-	 * @deprecated leave the setting unset to use its default
-	 */
-	@Deprecated(since = "0.1.0")
-	public static final int DEFAULT_MAX_NODES = GossipOptions.DEFAULT_MAX_NODES;
 
 	final GossipOptions options;
 
@@ -92,7 +84,6 @@ public final class GossipClusterBuilder {
 	 * starts with the application context. Its keys, peers and Erlang nodes are ignored.
 	 * @param standalone {@code false} by default
 	 * @return this builder
-	 * @since 0.5.0
 	 */
 	public GossipClusterBuilder standalone(boolean standalone) {
 		this.options.standalone = standalone;
@@ -114,12 +105,12 @@ public final class GossipClusterBuilder {
 	/**
 	 * Set the application name, which is published to connected nodes and is the prefix
 	 * of the default node name. Characters that are not valid in a node name are replaced
-	 * in that prefix.
+	 * in that prefix. Surrounding white space is removed.
 	 * @param applicationName the name, or {@code null} for none
 	 * @return this builder
 	 */
 	public GossipClusterBuilder applicationName(@Nullable String applicationName) {
-		this.options.applicationName = applicationName;
+		this.options.applicationName = (applicationName != null) ? applicationName.strip() : null;
 		return this;
 	}
 
@@ -310,26 +301,6 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set all failure detection timeouts; {@code null} selects the default.
-	 * @param suspectAfter silence before a node is suspected
-	 * @param downAfter silence before a node is down in heartbeat mode
-	 * @param forgetAfter how long a node that is not up stays listed
-	 * @param probeTimeout time for a suspected node to respond
-	 * @return this builder
-	 * @deprecated use {@link #failureDetection(Consumer)}
-	 */
-	@Deprecated(since = "0.1.0")
-	public GossipClusterBuilder failureDetection(@Nullable Duration suspectAfter, @Nullable Duration downAfter,
-			@Nullable Duration forgetAfter, @Nullable Duration probeTimeout) {
-		return failureDetection((settings) -> {
-			settings.setSuspectAfter(suspectAfter);
-			settings.setDownAfter(downAfter);
-			settings.setForgetAfter(forgetAfter);
-			settings.setProbeTimeout(probeTimeout);
-		});
-	}
-
-	/**
 	 * Set how nodes are determined to be connected.
 	 * @param connectionMode {@link ConnectionMode#DISTRIBUTION} (the default) or
 	 * {@link ConnectionMode#HEARTBEAT}
@@ -349,17 +320,6 @@ public final class GossipClusterBuilder {
 	public GossipClusterBuilder protocol(Protocol protocol) {
 		this.options.protocol = protocol;
 		return this;
-	}
-
-	/**
-	 * Set the wire format of the announcements.
-	 * @param protocol the format
-	 * @return this builder
-	 * @deprecated use {@link #protocol(Protocol)}
-	 */
-	@Deprecated(since = "0.1.0")
-	public GossipClusterBuilder protocol(io.macula.gossip.service.Protocol protocol) {
-		return protocol(protocol.current());
 	}
 
 	/**
@@ -424,8 +384,9 @@ public final class GossipClusterBuilder {
 	}
 
 	/**
-	 * Set whether nodes on other machines are trusted in a cluster without a key.
-	 * @param trustOpenCluster {@code false} by default
+	 * Set whether nodes on other machines are trusted in a cluster without a key. By
+	 * default they are not, and a feature that needs all instances does not start.
+	 * @param trustOpenCluster {@code false} if all instances share one machine
 	 * @return this builder
 	 */
 	public GossipClusterBuilder trustOpenCluster(boolean trustOpenCluster) {

@@ -31,6 +31,7 @@ import io.macula.gossip.service.config.Callbacks;
 import io.macula.gossip.service.config.Collaborators;
 import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.service.config.GossipSettings;
+import io.macula.gossip.service.config.KeyChecks;
 import io.macula.gossip.service.config.SettingChecks;
 import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
@@ -118,9 +119,11 @@ final class GossipOptions {
 
 	boolean ready = true;
 
-	boolean trustOpenCluster;
+	@Nullable Boolean trustOpenCluster;
 
 	boolean phoenix;
+
+	boolean checksKeys = true;
 
 	@Nullable GossipMessageConverter messageConverter;
 
@@ -187,7 +190,22 @@ final class GossipOptions {
 		return new Callbacks(
 				SettingChecks.peerSources(unlessStandalone(this.peers), this.port, unlessStandalone(this.peerSources)),
 				this.messageObserver, this.metadata, this.defaultMetadata, this.metadataFilter, this.listeners,
-				this.readinessListeners, this.awaitListeners, this.beforeStart, this.beforeSockets);
+				this.readinessListeners, this.awaitListeners, this.beforeStart, keyCheck().andThen(this.beforeSockets));
+	}
+
+	/**
+	 * A node that never starts, as in a training run, needs no real key.
+	 */
+	private Consumer<GossipSettings> keyCheck() {
+		boolean checks = this.checksKeys;
+		String secret = this.secret;
+		return (settings) -> {
+			boolean links = settings.cookies() != null;
+			if (checks) {
+				KeyChecks.check(secret, links ? settings.links().getCookie() : null,
+						links ? System::getenv : (name) -> null);
+			}
+		};
 	}
 
 }

@@ -32,7 +32,6 @@ import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import io.macula.gossip.service.diagnostics.Reporting;
 import io.macula.gossip.service.dispatch.EventDispatchers;
 import io.macula.gossip.service.dispatch.Messenger;
-import io.macula.gossip.service.dispatch.OpenHandlers;
 import io.macula.gossip.service.dispatch.RegisteredHandler;
 import io.macula.gossip.service.runtime.GossipSession;
 import io.macula.gossip.service.runtime.LocalNodeName;
@@ -98,21 +97,19 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 
 	private final LocalState local;
 
+	private final TrustRequirements requirements;
+
 	MulticastGossipClusterService(GossipSettings settings) {
 		this.settings = settings;
 		this.warnings = new RateLimitedLog(this.logger, System::nanoTime);
 		this.dispatchers = new EventDispatchers(settings, this.logger, this.warnings);
 		this.local = new LocalState(settings);
-		// No other host reaches a test's network, which needs no challenge
-		OpenHandlers openHandlers = new OpenHandlers(settings.cluster(),
-				settings.open() && !settings.trustOpenCluster() && settings.transport().requiresChallenge(),
-				settings.howToClose(), this.logger);
+		this.requirements = new TrustRequirements(settings);
 		this.messenger = new Messenger(settings.cluster(), settings.collaborators().codec(),
 				settings.callbacks().observer(),
 				settings.membership().limits().suspectAfter().plus(settings.membership().limits().probeTimeout()),
 				new MulticastServiceInternals(this.dispatchers, settings, this.local, () -> this.source.get().session(),
-						() -> this.source.get().isOpening(), openHandlers),
-				openHandlers);
+						() -> this.source.get().isOpening(), this.requirements));
 		this.name = new LocalNodeName(settings);
 		this.reporting = new Reporting(this.counters, this.connectTimes, this.logger, this.warnings,
 				(event) -> this.dispatchers.dispatch(event.apply(this.source.get())), this.dispatchers::check);
@@ -176,6 +173,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 			if (this.running != null) {
 				return;
 			}
+			this.requirements.starting();
 			this.source.set(this);
 			checkEncryption();
 			this.messenger.startHandlers();

@@ -1,8 +1,8 @@
 package io.macula.gossip.service;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -14,15 +14,14 @@ import java.util.function.Supplier;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.RetryingExecutor;
-import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.membership.Readiness;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.dispatch.EventDispatchers;
-import io.macula.gossip.service.dispatch.OpenHandlers;
 import io.macula.gossip.service.runtime.GossipSession;
 import io.macula.gossip.service.runtime.SessionQueries;
 import io.macula.gossip.support.ContextDestruction;
+import io.macula.gossip.support.DepartedNode;
 import io.macula.gossip.support.ListenerWatch;
 import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.transport.Transport;
@@ -44,15 +43,15 @@ final class MulticastServiceInternals implements ServiceInternals {
 
 	private final LocalState local;
 
-	private final OpenHandlers openHandlers;
+	private final TrustRequirements requirements;
 
 	private final Supplier<@Nullable GossipSession> session;
 
 	private final BooleanSupplier opening;
 
 	MulticastServiceInternals(EventDispatchers dispatchers, GossipSettings settings, LocalState local,
-			Supplier<@Nullable GossipSession> session, BooleanSupplier opening, OpenHandlers openHandlers) {
-		this.openHandlers = openHandlers;
+			Supplier<@Nullable GossipSession> session, BooleanSupplier opening, TrustRequirements requirements) {
+		this.requirements = requirements;
 		this.dispatchers = dispatchers;
 		this.settings = settings;
 		this.local = local;
@@ -123,6 +122,12 @@ final class MulticastServiceInternals implements ServiceInternals {
 	}
 
 	@Override
+	public List<DepartedNode> departures() {
+		GossipSession current = this.session.get();
+		return (current != null) ? current.queries().departures() : List.of();
+	}
+
+	@Override
 	public void prepareRefusalCheck(NodeName node) {
 		GossipSession current = this.session.get();
 		if (current != null) {
@@ -149,6 +154,21 @@ final class MulticastServiceInternals implements ServiceInternals {
 	}
 
 	@Override
+	public boolean wasOnUntrustedMachine(NodeDownEvent event) {
+		return this.settings.admitsUntrustedMachines() && wasUntrusted(event);
+	}
+
+	@Override
+	public void requireAllInstances(String setting, Supplier<Optional<String>> problem) {
+		this.requirements.add(setting, problem);
+	}
+
+	@Override
+	public boolean wasVisitor(NodeDownEvent event) {
+		return query((queries) -> queries.wasVisitor(event));
+	}
+
+	@Override
 	public boolean hasRestarted(NodeDownEvent event) {
 		return query((queries) -> queries.hasRestarted(event));
 	}
@@ -160,18 +180,8 @@ final class MulticastServiceInternals implements ServiceInternals {
 
 	@Override
 	public List<String> limitations() {
-		LinkEncryption encryption = this.settings.collaborators().encryption();
-		String problem = encryption.problem();
 		GossipSession current = this.session.get();
-		List<String> limitations = new ArrayList<>();
-		if (problem != null && !encryption.isRequired()) {
-			limitations.add(problem);
-		}
-		limitations.addAll(this.openHandlers.warnings());
-		if (current != null) {
-			limitations.addAll(current.queries().warnings());
-		}
-		return limitations;
+		return (current != null) ? current.queries().warnings() : List.of();
 	}
 
 	private boolean query(Predicate<SessionQueries> query) {

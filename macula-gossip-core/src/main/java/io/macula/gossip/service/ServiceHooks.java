@@ -70,7 +70,16 @@ public final class ServiceHooks {
 	 * @param check takes the settings of the service, and throws to prevent the start
 	 */
 	public static void beforeSockets(GossipClusterBuilder builder, Consumer<GossipSettings> check) {
-		builder.options.beforeSockets = check;
+		builder.options.beforeSockets = builder.options.beforeSockets.andThen(check);
+	}
+
+	/**
+	 * Accept any text as a key, because a test lacks the variables and the decryptor of
+	 * production.
+	 * @param builder the builder of a test's service
+	 */
+	public static void skipKeyChecks(GossipClusterBuilder builder) {
+		builder.options.checksKeys = false;
 	}
 
 	/**

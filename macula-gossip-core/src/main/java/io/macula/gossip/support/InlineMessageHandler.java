@@ -28,4 +28,11 @@ public interface InlineMessageHandler extends GossipMessageHandler {
 	default void dropped(NodeName sender, String why) {
 	}
 
+	/**
+	 * Note that a message for this handler came from an untrusted node, which is logged
+	 * already.
+	 */
+	default void refused() {
+	}
+
 }

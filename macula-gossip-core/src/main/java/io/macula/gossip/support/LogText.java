@@ -1,5 +1,7 @@
 package io.macula.gossip.support;
 
+import java.util.regex.Pattern;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 public final class LogText {
 
 	private static final int MAX_LENGTH = 300;
+
+	private static final Pattern CONTROL = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
 	private LogText() {
 	}
@@ -30,7 +34,20 @@ public final class LogText {
 
 	public static String sanitize(@Nullable String text, int maxLength) {
 		String whole = String.valueOf(text);
-		return whole.substring(0, Math.min(whole.length(), maxLength)).replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
+		return CONTROL.matcher(whole.substring(0, Math.min(whole.length(), maxLength))).replaceAll("?");
+	}
+
+	/**
+	 * Make an exception fit for the log, although its messages may quote another node.
+	 * @return the exception, or a copy with the same stack traces if one of its messages
+	 * has a control character
+	 */
+	public static Throwable sanitizeMessages(Throwable failure) {
+		return SanitizedException.of(failure);
+	}
+
+	static boolean isClean(@Nullable String text) {
+		return text == null || !CONTROL.matcher(text).find();
 	}
 
 }

@@ -3,7 +3,6 @@ package io.macula.gossip.support;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-import io.macula.gossip.CallException;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.NodeName;
@@ -20,9 +19,7 @@ public final class OwnCalls {
 	}
 
 	/**
-	 * Call a process. The caller must keep only a few calls pending for each node. Above
-	 * the limit on calls, a call to a missing or failing process of a node older than
-	 * 0.7.6 times out instead of failing at once.
+	 * Call a process. The caller must keep only a few calls pending for each node.
 	 * @return the response; its stages must not run the application's callbacks, because
 	 * all such calls may share one thread
 	 */
@@ -31,15 +28,6 @@ public final class OwnCalls {
 		GossipMessenger messenger = cluster.getMessenger();
 		return (messenger instanceof ProcessDirectory built) ? built.callOwn(node, process, request, type, timeout)
 				: messenger.call(node, process, request, type, timeout);
-	}
-
-	/**
-	 * Return whether a call's failure shows that the process exists, and is slow. A
-	 * timeout that has the limit on calls as its cause does not.
-	 */
-	public static boolean isSlow(@Nullable Throwable failure) {
-		return failure instanceof CallException ex && ex.getReason() == CallException.Reason.TIMED_OUT
-				&& !(ex.getCause() instanceof CallException);
 	}
 
 	/**

@@ -2,9 +2,11 @@ package io.macula.gossip.support;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeDownEvent;
@@ -82,7 +84,7 @@ public interface ServiceInternals {
 	}
 
 	/**
-	 * Return whether a node is down after its leave message.
+	 * Return whether a node is down after its leave message or a visit.
 	 */
 	default boolean hasLeft(NodeName node) {
 		return false;
@@ -93,6 +95,13 @@ public interface ServiceInternals {
 	 */
 	default boolean wasUnresponsive(NodeName node) {
 		return false;
+	}
+
+	/**
+	 * Return the latest departures, including those of nodes that are no longer members.
+	 */
+	default List<DepartedNode> departures() {
+		return List.of();
 	}
 
 	/**
@@ -122,6 +131,31 @@ public interface ServiceInternals {
 	 * Return whether the node of an event was at no time trusted while it was up.
 	 */
 	default boolean wasUntrusted(NodeDownEvent event) {
+		return false;
+	}
+
+	/**
+	 * Like {@link #wasUntrusted}, but never for a node that a test simulates.
+	 */
+	default boolean wasOnUntrustedMachine(NodeDownEvent event) {
+		return false;
+	}
+
+	/**
+	 * Make the node's first start fail if it would ignore the instances on other
+	 * machines, although the user has not chosen that. If it has started, fail now.
+	 * @param setting the property to report
+	 * @param problem returns what would go wrong, as a sentence, unless the feature is
+	 * unused
+	 */
+	default void requireAllInstances(String setting, Supplier<Optional<String>> problem) {
+	}
+
+	/**
+	 * Return whether the node of an event was a hidden BEAM node that took no part in the
+	 * cluster, such as an operator's shell.
+	 */
+	default boolean wasVisitor(NodeDownEvent event) {
 		return false;
 	}
 

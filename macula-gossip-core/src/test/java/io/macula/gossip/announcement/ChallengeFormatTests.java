@@ -28,7 +28,7 @@ class ChallengeFormatTests {
 	private final ChallengeFormat format = new ChallengeFormat(List.of(this.key));
 
 	@Test
-	void responseShouldOmitTheTlsFlagForALegacyChallenge() {
+	void responseShouldOmitTheTlsFlagIfTheNonceDoesNotAskForIt() {
 		Decoded.Challenge challenge = (Decoded.Challenge) decode(this.format,
 				this.format.challenge(NODE, ChallengeFormat.newNonce(), 0));
 		byte[] response = this.format.response(challenge, 4711, 17, true);
@@ -39,9 +39,9 @@ class ChallengeFormatTests {
 		assertThat(decode(this.format, text.replace("544C5321", "544C533F").getBytes(StandardCharsets.US_ASCII)))
 			.isEqualTo(Decoded.Refusal.FORGED);
 
-		Decoded.Challenge legacyChallenge = new Decoded.Challenge(NODE, NONCE_DIGITS, 0);
-		assertThat(this.format.response(legacyChallenge, 4711, 17, true))
-			.isEqualTo(this.format.response(legacyChallenge, 4711, 17, false));
+		Decoded.Challenge plainChallenge = new Decoded.Challenge(NODE, NONCE_DIGITS, 0);
+		assertThat(this.format.response(plainChallenge, 4711, 17, true))
+			.isEqualTo(this.format.response(plainChallenge, 4711, 17, false));
 	}
 
 	@Test

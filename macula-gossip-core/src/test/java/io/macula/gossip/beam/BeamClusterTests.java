@@ -128,10 +128,9 @@ class BeamClusterTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "macula, '', true", "macula, hush, false", "libcluster, hush, true" })
-	void jvmNodeShouldReconnectWhenTheBeamNodeDoesNotRedial(String format, String secret, boolean hidden)
-			throws Exception {
-		GossipClusterService jvm = jvm(format, secret, "cookie", (links) -> links.setHidden(hidden));
+	@CsvSource({ "macula, ''", "macula, hush", "libcluster, hush" })
+	void jvmNodeShouldReconnectWhenTheBeamNodeDoesNotRedial(String format, String secret) throws Exception {
+		GossipClusterService jvm = jvm(format, secret, "cookie");
 		start(jvm);
 		try (BeamPeer beam = startLinkedPeerThatNeverRedials(jvm, format, secret)) {
 			long cut = System.nanoTime();

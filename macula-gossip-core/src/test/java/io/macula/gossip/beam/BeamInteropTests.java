@@ -15,6 +15,8 @@ import io.macula.gossip.announcement.MaculaFormat;
 import io.macula.gossip.fixture.JvmPeer;
 import io.macula.gossip.fixture.TestCluster;
 import io.macula.gossip.service.GossipClusterBuilder;
+import io.macula.gossip.testing.Beam;
+import io.macula.gossip.testing.BeamNode;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Relay;
 import io.macula.gossip.testing.RequiresBeam;
@@ -30,7 +32,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -74,16 +75,6 @@ class BeamInteropTests {
 		return Stream.of(Protocol.values())
 			.flatMap((protocol) -> Stream.of("", "hush")
 				.flatMap((secret) -> Stream.of(true, false).map((hidden) -> Arguments.of(protocol, secret, hidden))));
-	}
-
-	/**
-	 * Return the test configurations in which the BEAM node reconnects after it loses a
-	 * link. The Macula protocol with a hidden JVM node is left out, because Macula does
-	 * not reconnect to hidden nodes. A hidden node is one that Erlang omits from
-	 * {@code nodes()}.
-	 */
-	static Stream<Arguments> clustersWhereBeamNodeRedials() {
-		return clusters().filter((cluster) -> cluster.get()[0] != Protocol.MACULA || cluster.get()[2].equals(false));
 	}
 
 	@ParameterizedTest(name = "{0}, secret \"{1}\", hidden {2}")
@@ -175,7 +166,7 @@ class BeamInteropTests {
 
 	@Tag("once")
 	@ParameterizedTest(name = "{0}, secret \"{1}\", hidden {2}")
-	@MethodSource("clustersWhereBeamNodeRedials")
+	@MethodSource("clusters")
 	void jvmNodeShouldReconnectToTheBeamNodeWhenTheJvmRestarts(Protocol protocol, String secret, boolean hidden)
 			throws Exception {
 		GossipClusterService other = other(protocol);
@@ -197,23 +188,24 @@ class BeamInteropTests {
 		}
 	}
 
-	@ParameterizedTest(name = "{0}")
-	@ValueSource(strings = { "", "hush" })
-	void whenBeamNodeDoesNotReconnectShouldSuggestDisablingTheHiddenSetting(String secret) throws Exception {
+	@Test
+	void beamNodeWithoutTheOriginalShouldLogNothingAndKeepNoProcess() throws Exception {
 		GossipClusterService other = other(Protocol.MACULA);
 		other.start();
-		try (BeamPeer beam = BeamPeer.erlang(directory, BEAM.toString(), settings(Protocol.MACULA, secret))) {
-			beam.awaitLine("ready"::equals);
-			try (JvmPeer killed = process(Protocol.MACULA, secret, true)) {
-				awaitUp(killed, beam, "up");
+		try (BeamNode beam = BeamNode.start(Beam.awaitEpmd(this.cluster.epmdPort()), "-name", BEAM.value(),
+				"-start_epmd", "false")) {
+			beam.eval("erlang:set_cookie('" + JVM + "', cookie)");
+			String waiting = "length([P || P <- processes(), process_info(P, current_function) =:= {current_function, {prim_eval, 'receive', 2}}])";
+			GossipClusterService jvm = jvm(Protocol.MACULA, "", true, this.cluster.epmdPort());
+			for (int round = 0; round < 3; round++) {
+				jvm.start();
+				within(30).until(() -> beam.eval("net_kernel:connect_node('" + JVM + "')"), "true"::equals);
+				within(30).until(() -> beam.eval(waiting), "1"::equals);
+				jvm.stop();
+				within(30).until(() -> beam.eval(waiting), "0"::equals);
 			}
-			awaitSeen(beam, within(1), "up", "down");
-			try (JvmPeer restarted = process(Protocol.MACULA, secret, true)) {
-				within(10).until(() -> restarted.status()
-					.stream()
-					.anyMatch((line) -> line.contains("distribution.hidden=false")));
-				assertThat(restarted.seen(BEAM.toString())).isEmpty();
-			}
+			assertThat(beam.eval("logger_std_h:filesync(default), nodes(connected)")).isEqualTo("[]");
+			assertThat(beam.lines()).allMatch((line) -> line.startsWith("=> "));
 		}
 	}
 

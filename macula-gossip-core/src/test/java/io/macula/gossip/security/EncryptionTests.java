@@ -98,7 +98,7 @@ class EncryptionTests {
 	}
 
 	@Test
-	void whenTheJvmLacksEllipticCurveSupportShouldLinkUnencryptedWithAWarning(CapturedOutput output) {
+	void whenTheJvmLacksEllipticCurveSupportShouldRefuseToLinkInClear(CapturedOutput output) {
 		Provider curves = Security.getProvider("SunEC");
 		int position = List.of(Security.getProviders()).indexOf(curves) + 1;
 		Security.removeProvider(curves.getName());
@@ -110,7 +110,12 @@ class EncryptionTests {
 		finally {
 			Security.insertProviderAt(curves, position);
 		}
-		assertLinked(limited, node("b", Encryption.PREFERRED), false);
+		GossipClusterService other = node("b", Encryption.OFF);
+		limited.start();
+		other.start();
+		Awaitility.await().until(() -> limited.getDiscovered().contains(other.getNodeName()));
+		Awaitility.await().during(Duration.ofSeconds(1)).until(() -> limited.getConnected().isEmpty());
+		assertThat(limited.getStatus().problems()).anyMatch((problem) -> problem.contains("encryption=off"));
 	}
 
 	@Test

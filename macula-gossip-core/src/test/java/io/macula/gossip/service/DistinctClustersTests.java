@@ -11,6 +11,8 @@ import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.Protocol;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -76,6 +78,21 @@ class DistinctClustersTests {
 		add("second", (builder) -> builder.cluster("audit").secret("two"));
 		assertThatNoException().isThrownBy(() -> DistinctClusters.check(this.services));
 		assertThat(output).contains("'default' and 'audit' share UDP port 45892", "peers");
+	}
+
+	@Test
+	void clustersWithOneKeyAndOnePeerShouldBeRejected() {
+		add("first", (builder) -> builder.secret("one").peers(List.of("10.0.0.1:45892")));
+		add("second", (builder) -> builder.cluster("audit").port(45893).secret("one").peers(List.of("10.0.0.1:45892")));
+		assertRefused("peers: ", "'default' and 'audit'", "10.0.0.1:45892", "remove the ports");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "10.0.0.1, one", "10.0.0.1:45892, two" })
+	void clustersWithAnotherPortOrKeyShouldBeAbleToShareAPeer(String peer, String secret) {
+		add("first", (builder) -> builder.secret("one").peers(List.of(peer)));
+		add("second", (builder) -> builder.cluster("audit").port(45893).secret(secret).peers(List.of(peer)));
+		assertThatNoException().isThrownBy(() -> DistinctClusters.check(this.services));
 	}
 
 	@Test

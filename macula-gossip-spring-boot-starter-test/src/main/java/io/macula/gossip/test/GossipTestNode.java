@@ -20,8 +20,10 @@ import io.macula.gossip.NodeState;
 import io.macula.gossip.UnreadableMessageException;
 import io.macula.gossip.broadcast.BatchFormat;
 import io.macula.gossip.broadcast.Channel;
+import io.macula.gossip.cache.BroadcastCaches;
 import io.macula.gossip.distribution.Message;
 import io.macula.gossip.distribution.frame.ReservedNames;
+import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
@@ -334,7 +336,11 @@ public final class GossipTestNode implements Endpoint {
 			return;
 		}
 		if (Integrations.isBroadcast(process) || process.equals("Elixir.Phoenix.PubSub")) {
-			response.complete(BatchFormat.response(Integer.MAX_VALUE));
+			response.complete(BatchFormat.confirmationOfAll());
+			return;
+		}
+		if (process.equals(BroadcastCaches.FLUSH_PROCESS)) {
+			response.complete(AtomTerm.TRUE);
 			return;
 		}
 		boolean call = message.kind() == Message.Kind.CALL;

@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.beam.GossipPhoenixPubSub;
 import io.macula.gossip.beam.PhoenixMessage;
-import io.macula.gossip.broadcast.Batch;
 import io.macula.gossip.broadcast.BatchFormat;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Channel;
@@ -112,8 +111,7 @@ final class Integrations {
 		String name = EventTypes.nameOf(event.getClass());
 		GossipMessageConverter converter = this.converter;
 		Assert.state(converter != null, "Cluster events need a JSON converter; add spring-boot-starter-jackson");
-		return new BatchFormat(converter)
-			.write(new Batch(0, 0, 0, List.of(new Batch.Entry(0, new Item(name, converter.write(event))))), true);
+		return BatchFormat.single(new Item(name, converter.write(event)));
 	}
 
 	/**

@@ -33,12 +33,14 @@ class MembershipController {
 
 	@EventListener
 	void nodeUp(NodeUpEvent event) {
-		report(event.getNode().name() + " is up");
+		logger.info("{} is up", event.getNode().name());
+		this.changes.add(event.getNode().name() + " is up");
 	}
 
 	@EventListener
 	void nodeDown(NodeDownEvent event) {
-		report(event.getNode().name() + " is down: " + event.getReason());
+		logger.info("{} is down: {}", event.getNode().name(), event.getReason());
+		this.changes.add(event.getNode().name() + " is down: " + describe(event));
 	}
 
 	@GetMapping("/cluster/members")
@@ -47,9 +49,12 @@ class MembershipController {
 		return new Members(Objects.toString(this.cluster.getNodeName(), "not started"), others, this.changes.toList());
 	}
 
-	private void report(String change) {
-		logger.info(change);
-		this.changes.add(change);
+	private static String describe(NodeDownEvent event) {
+		return switch (event.getReason()) {
+			case LEFT, LINK_CLOSED -> event.isGraceful() ? "it has stopped" : "it has crashed or lost its link";
+			case SILENT, UNRESPONSIVE -> "it does not respond";
+			case STOPPED -> "this node has left the cluster";
+		};
 	}
 
 	record Members(String self, List<String> others, List<String> changes) {

@@ -34,7 +34,7 @@ class MembershipControllerTests {
 		assertThat(this.controller.members().others()).containsExactly("billing@db1.example");
 		billing.leave();
 		assertThat(this.controller.members().others()).isEmpty();
-		assertThat(this.controller.members().changes()).startsWith("billing@db1.example is down: LINK_CLOSED",
+		assertThat(this.controller.members().changes()).startsWith("billing@db1.example is down: it has stopped",
 				"billing@db1.example is up");
 		assertThat(output).contains("billing@db1.example is up", "billing@db1.example is down: LINK_CLOSED");
 	}
@@ -42,7 +42,7 @@ class MembershipControllerTests {
 	@Test
 	void whenNodeStopsRespondingShouldReportItAsUnresponsive() {
 		this.network.join("billing@db1.example").vanish();
-		assertThat(this.controller.members().changes()).startsWith("billing@db1.example is down: UNRESPONSIVE");
+		assertThat(this.controller.members().changes()).startsWith("billing@db1.example is down: it does not respond");
 	}
 
 }

@@ -3,16 +3,10 @@ package io.macula.gossip.autoconfigure.binding;
 import io.macula.gossip.ConnectTo;
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.Encryption;
-import io.macula.gossip.GossipPeerSource;
 import io.macula.gossip.LinkSettings;
 import io.macula.gossip.LinkTls;
-import io.macula.gossip.ListenOn;
-import io.macula.gossip.NodeName;
 import io.macula.gossip.Protocol;
-import io.macula.gossip.net.ThisMachine;
 import io.macula.gossip.service.config.GossipSettings;
-import io.macula.gossip.service.peers.FixedPeers;
-import io.macula.gossip.service.peers.PeerAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +24,7 @@ record NodeExposure(GossipSettings node, boolean peersReplaced) {
 	 * @param setting the name below {@code macula.gossip}, possibly with an index
 	 */
 	boolean growsWithout(String setting) {
-		return hasWiderDefault(setting.replaceFirst("\\[.*", "")) && !isConfinedToLoopback();
+		return hasWiderDefault(setting.replaceFirst("\\[.*", "")) && !this.node.isConfinedToLoopback();
 	}
 
 	private boolean hasWiderDefault(String setting) {
@@ -59,23 +53,6 @@ record NodeExposure(GossipSettings node, boolean peersReplaced) {
 
 	private static boolean acceptsAnyHost(@Nullable LinkTls tls) {
 		return tls != null && !tls.verifyHost();
-	}
-
-	private boolean isConfinedToLoopback() {
-		return !this.node.interfaces().isEmpty() && this.node.interfaces().stream().allMatch(ThisMachine::isLoopback)
-				&& this.node.links().getListenOn() == ListenOn.CHOSEN
-				&& this.node.erlangNodes().stream().map(NodeName::host).allMatch(ThisMachine::isHost)
-				&& this.node.callbacks().peerSources().stream().allMatch(NodeExposure::listsOnlyThisMachine);
-	}
-
-	/**
-	 * An application's own source can return any host later.
-	 */
-	private static boolean listsOnlyThisMachine(GossipPeerSource source) {
-		return source instanceof FixedPeers fixed && fixed.peers()
-			.stream()
-			.map((peer) -> PeerAddress.parse(peer, GossipSettings.DEFAULT_PORT).host())
-			.allMatch(ThisMachine::isHost);
 	}
 
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.service.config.KeyChecks;
 import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
@@ -99,6 +100,10 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 				for (ConfigurationPropertySource source : context.getSources()) {
 					ConfigurationProperty property = source.getConfigurationProperty(name);
 					if (property != null) {
+						if (context.getDepth() > 0) {
+							// Spring Boot's own report would show the key
+							MissingKey.checkSpace(property);
+						}
 						return UnknownProperties.isEmpty(property);
 					}
 				}
@@ -123,6 +128,7 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 				if (isUnsetInTest(setting)) {
 					return unset(name, result);
 				}
+				checkResolved(setting);
 				warn(setting);
 			}
 			Object cleaned = clean(name, result);
@@ -171,7 +177,7 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 						() -> this.names.get()
 							.find(context.getSources(), PropertyChecks.this.environment,
 									this.placeholders::isReferenced)
-							.forEach(logger::warn));
+							.forEach((unknown) -> logger.warn(unknown.warning())));
 				Advisory.check("the keys of the metadata",
 						() -> MetadataKeys.warning(context.getSources()).ifPresent(logger::warn));
 			}
@@ -217,6 +223,15 @@ public final class PropertyChecks implements ConfigurationPropertiesBindHandlerA
 			}
 			Advisory.check("the value of a property", () -> ValueWarnings.of(setting)
 				.forEach((problem) -> logger.warn(setting.describe() + " " + problem)));
+		}
+
+		private void checkResolved(Setting setting) {
+			if (PropertyChecks.this.placeholdersRequired && !this.standalone && setting.isOwnKey()
+					&& setting.isUnresolvedUrl()) {
+				KeyChecks.Mistake mistake = KeyChecks.unresolved();
+				throw new GossipConfigurationException(setting.shortName(), "The value " + mistake.problem(),
+						mistake.remedy());
+			}
 		}
 
 		private void checkPlaceholders(Setting setting) {

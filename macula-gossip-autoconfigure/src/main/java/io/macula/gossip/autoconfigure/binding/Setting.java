@@ -58,17 +58,23 @@ record Setting(ConfigurationProperty property, String text, Bindable<?> target) 
 		return "'%s'%s".formatted(property.getName(), (origin != null) ? " (set in " + origin + ")" : "");
 	}
 
-	/**
-	 * Return a sentence on how to read a key from a file.
-	 * @param shortName the key's property, without the prefix
-	 */
-	static String keyFileAdvice(String shortName) {
-		return "To read the key from a file, remove this setting, set spring.config.import=configtree:/run/secrets/ or another directory, and name the file there '%s.%s'."
-			.formatted(PREFIX, shortName);
-	}
-
 	boolean isKey() {
 		return isKey(this.property.getName());
+	}
+
+	/**
+	 * Return whether this is a key that the node signs or dials with.
+	 */
+	boolean isOwnKey() {
+		return isKey() && !shortName().contains("accepted");
+	}
+
+	/**
+	 * Spring reads <code>${sm://name}</code> as the variable {@code sm} with the default
+	 * {@code //name}.
+	 */
+	boolean isUnresolvedUrl() {
+		return this.text.startsWith("//") && this.property.getValue().toString().contains(":" + this.text + "}");
 	}
 
 	boolean isText() {

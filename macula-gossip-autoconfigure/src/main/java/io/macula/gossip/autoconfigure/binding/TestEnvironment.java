@@ -142,9 +142,12 @@ public final class TestEnvironment {
 
 	/**
 	 * Make the start of a test's node fail if a value that counts as unset leaves it more
-	 * exposed. Call this before the customizers.
+	 * exposed, and let it use any text as a key. Call this before the customizers.
 	 */
 	public static void guard(GossipClusterBuilder builder, Environment environment) {
+		if (isTest(environment)) {
+			ServiceHooks.skipKeyChecks(builder);
+		}
 		if (isTest(environment) && !of(environment).testNetwork) {
 			BooleanSupplier peersReplaced = ServiceHooks.watchPeers(builder);
 			ServiceHooks.beforeSockets(builder,

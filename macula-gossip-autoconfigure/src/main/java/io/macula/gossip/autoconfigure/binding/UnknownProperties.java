@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.macula.gossip.FailureDetectionSettings;
+import io.macula.gossip.service.config.KeyChecks;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.BeanUtils;
@@ -90,15 +91,15 @@ final class UnknownProperties {
 	}
 
 	/**
-	 * Return a warning for each unknown name.
+	 * Return the unknown names.
 	 * @param sources the property sources
 	 * @param environment resolves their values
 	 * @param referenced tests whether a name is used in a placeholder, and so is not
 	 * unknown
 	 */
-	Collection<String> find(Iterable<ConfigurationPropertySource> sources, Environment environment,
+	Collection<Unknown> find(Iterable<ConfigurationPropertySource> sources, Environment environment,
 			Predicate<ConfigurationPropertyName> referenced) {
-		Map<ConfigurationPropertyName, String> warnings = new LinkedHashMap<>();
+		Map<ConfigurationPropertyName, Unknown> found = new LinkedHashMap<>();
 		for (ConfigurationPropertySource source : sources) {
 			if (source instanceof IterableConfigurationPropertySource names) {
 				boolean variables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
@@ -107,11 +108,10 @@ final class UnknownProperties {
 							&& !(isGroup(name) && isEmpty(source.getConfigurationProperty(name)))
 							&& !referenced.test(name) && !ServiceLinks.includes(source, name)
 							&& !isAlsoExported(source.getConfigurationProperty(name), environment))
-					.forEach(
-							(name) -> warnings.putIfAbsent(name, warning(name, source.getConfigurationProperty(name))));
+					.forEach((name) -> found.putIfAbsent(name, describe(name, source.getConfigurationProperty(name))));
 			}
 		}
-		return warnings.values();
+		return found.values();
 	}
 
 	private boolean isAlsoExported(@Nullable ConfigurationProperty variable, Environment environment) {
@@ -173,7 +173,7 @@ final class UnknownProperties {
 		return full.equals(name) || (this.known.getOrDefault(real, false) && full.isAncestorOf(name));
 	}
 
-	private String warning(ConfigurationPropertyName name, @Nullable ConfigurationProperty property) {
+	private Unknown describe(ConfigurationPropertyName name, @Nullable ConfigurationProperty property) {
 		String subject = (property != null) ? Setting.describe(property) : "'" + name + "'";
 		String text = name.toString();
 		Matcher key = KEY_IN_NAME.matcher(text);
@@ -182,7 +182,13 @@ final class UnknownProperties {
 			text = key.group(1);
 			subject = "that starts with '" + text + "'";
 		}
-		return "Unknown property %s is ignored.%s".formatted(subject, advice(name, text).map(" "::concat).orElse(""));
+		// Without "gossip", the name may belong to Erlang's macula or to the application
+		boolean evident = !name.toString().matches("macula\\.[^.]+") && property != null
+				&& !property.getValue().toString().matches("(?i)true|false")
+				&& (!isEmpty(property) || !text.equals(name.toString()));
+		return new Unknown(subject, advice(name, text).orElse(""),
+				intendedName(name, text).filter((real) -> evident && real.matches("secret|distribution\\.cookie"))
+					.orElse(null));
 	}
 
 	/**
@@ -190,16 +196,37 @@ final class UnknownProperties {
 	 * @param text the part of the name that contains no key
 	 */
 	private Optional<String> advice(ConfigurationPropertyName name, String text) {
-		String typed = SimilarNames.letters(text.replaceFirst("^(spring\\.)?[^.]+\\.(gos[^.]*\\.)?", ""));
-		if (typed.equals("callback")) {
+		if (withoutPrefix(text).equals("callback")) {
 			// An option of macula_cluster_gossip
 			return Optional.of("Use an @EventListener method or a GossipListener bean.");
 		}
 		boolean file = KEY_FILE.matcher(SimilarNames.letters(name.toString())).find();
+		return intendedName(name, text).map((real) -> (file && Setting.isKey(Setting.PREFIX.append(real)))
+				? KeyChecks.keyFileAdvice(real) : "Did you mean '%s'?".formatted(PREFIX + real));
+	}
+
+	private Optional<String> intendedName(ConfigurationPropertyName name, String text) {
 		return realNameIn(name, false)
-			.or(() -> SimilarNames.nearest(KEY_FILE.matcher(typed).replaceFirst("$1"), realNames()))
-			.map((real) -> (file && Setting.isKey(Setting.PREFIX.append(real))) ? Setting.keyFileAdvice(real)
-					: "Did you mean '%s'?".formatted(PREFIX + real));
+			.or(() -> SimilarNames.nearest(KEY_FILE.matcher(withoutPrefix(text)).replaceFirst("$1"), realNames()));
+	}
+
+	private static String withoutPrefix(String text) {
+		return SimilarNames.letters(text.replaceFirst("^(spring\\.)?[^.]+\\.(gos[^.]*\\.)?", ""));
+	}
+
+	/**
+	 * A name that binds to nothing.
+	 *
+	 * @param subject the name and its origin, without a key
+	 * @param advice a sentence on what to use instead, or nothing
+	 * @param key the secret or cookie property that it was evidently meant to set, if any
+	 */
+	record Unknown(String subject, String advice, @Nullable String key) {
+
+		String warning() {
+			return "Unknown property %s is ignored. %s".formatted(this.subject, this.advice).strip();
+		}
+
 	}
 
 }

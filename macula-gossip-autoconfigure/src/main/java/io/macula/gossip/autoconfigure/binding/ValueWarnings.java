@@ -4,11 +4,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.macula.gossip.service.config.KeyChecks;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,20 +20,6 @@ final class ValueWarnings {
 
 	private static final Pattern OTHER_VARIABLE_SYNTAX = Pattern
 		.compile("\\$[A-Z][A-Z_]+|\\$\\(\\w+\\)|%[A-Z][A-Z_]+%");
-
-	/**
-	 * What Spring Cloud Config, Jasypt, the secret managers, Maven's resource filtering,
-	 * SpEL and template engines replace.
-	 */
-	private static final Pattern UNRESOLVED_KEY = Pattern.compile(
-			"(?s)[\"']?(\\{cipher}.+|<n/a>|ENC\\(.+\\)|(sm://|sm@|vault:|aws-secretsmanager:).+|@Microsoft\\.KeyVault\\(.+\\)|\\$\\{[^}]*[@/][^}]*}|@[\\w.-]+@|#\\{.+}|\\{\\{.+}}|\\(\\(.+\\)\\))[\"']?");
-
-	/**
-	 * Only the text decides, because a key must not reach the file system. A Base64 key
-	 * can start with a slash too.
-	 */
-	private static final Pattern PATH = Pattern
-		.compile("(?is)[\"']?((file|classpath):.*|(?=.*secret)(/|[a-z]:[/\\\\]|\\\\\\\\)[^+]*(?<!=))");
 
 	private static final Pattern QUOTED = Pattern.compile("([\"']).+\\1");
 
@@ -57,18 +45,13 @@ final class ValueWarnings {
 		if (UnquotedValues.wasChanged(setting)) {
 			problems.add("was read as a number or boolean, which changed its value. Put the value in quotes.");
 		}
-		if (setting.isKey() && isUnresolvedKey(setting)) {
-			problems.add(
-					"was not decrypted or resolved, so the text in the configuration is the key. Add the decryptor or secret provider, and change the key on every node if that text is not secret.");
-		}
-		else if (setting.isKey() && keysIn(text).anyMatch(PATH.asMatchPredicate())) {
-			problems.add("looks like the path of a file. The file is not read, so the path itself is the key. "
-					+ Setting.keyFileAdvice(setting.shortName()));
+		if (setting.isKey() && !setting.isOwnKey()) {
+			addAcceptedKeyProblem(setting, problems);
 		}
 		if (setting.isKey()) {
 			addEncodingProblem(text, problems);
 		}
-		if (OTHER_VARIABLE_SYNTAX.matcher(text).matches()) {
+		if (!setting.isKey() && OTHER_VARIABLE_SYNTAX.matcher(text).matches()) {
 			problems.add(
 					"looks like a variable that was not expanded, and is used as literal text. Spring expands only ${NAME}.");
 		}
@@ -93,28 +76,24 @@ final class ValueWarnings {
 		return problems;
 	}
 
-	private static boolean isUnresolvedKey(Setting setting) {
-		String raw = setting.property().getValue().toString();
-		// Spring reads ${sm://name} as the variable sm with the default //name
-		return keysIn(setting.text()).anyMatch((key) -> UNRESOLVED_KEY.matcher(key).matches()
-				|| (key.startsWith("//") && raw.contains(":" + key + "}")));
-	}
-
-	private static Stream<String> keysIn(String text) {
-		return Stream.concat(Stream.of(text), Stream.of(text.split(","))).map(String::strip);
+	/**
+	 * Such a text fails as the node's own key. It stays accepted, so that a cluster can
+	 * change to another.
+	 */
+	private static void addAcceptedKeyProblem(Setting setting, List<String> problems) {
+		Stream.concat(Stream.of(setting.text()), Stream.of(setting.text().split(",")))
+			.map((key) -> setting.isUnresolvedUrl() ? KeyChecks.unresolved() : KeyChecks.find(setting.shortName(), key))
+			.filter(Objects::nonNull)
+			.findFirst()
+			.ifPresent((mistake) -> problems.add(mistake.problem()
+					+ " It admits any node that has the same text, so remove it once yours have a new key."));
 	}
 
 	private static void addEncodingProblem(String key, List<String> problems) {
-		String advice = " Change to an ASCII key on every node, such as the output of 'openssl rand -hex 32'.";
-		if (key.contains("\uFFFD")) {
+		if (!key.contains("\uFFFD") && IntStream.range(0, key.length())
+			.anyMatch((i) -> key.charAt(i) > 127 && !isOuterWhitespace(key, i))) {
 			problems.add(
-					"is not ASCII, and characters were lost because it was read in the wrong encoding, as on a host without a UTF-8 locale. Different keys can then be equal."
-							+ advice);
-		}
-		else if (IntStream.range(0, key.length()).anyMatch((i) -> key.charAt(i) > 127 && !isOuterWhitespace(key, i))) {
-			problems.add(
-					"is not ASCII, so the key depends on the encoding in which it is read. A host with another locale, or one that reads it from a .properties file, may be unable to join."
-							+ advice);
+					"is not ASCII, so the key depends on the encoding in which it is read. A host with another locale, or one that reads it from a .properties file, may be unable to join. Change to an ASCII key on every node, such as the output of 'openssl rand -hex 32'.");
 		}
 	}
 

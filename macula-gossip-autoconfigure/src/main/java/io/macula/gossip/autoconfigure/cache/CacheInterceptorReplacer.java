@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.autoconfigure.scan.ApplicationMethods;
 import io.macula.gossip.cache.BroadcastCaches;
+import io.macula.gossip.cache.JCachePuts;
 import io.macula.gossip.cache.NotifyingCacheInterceptor;
 import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.MethodAnnotations;
@@ -43,7 +44,7 @@ final class CacheInterceptorReplacer implements BeanPostProcessor, PriorityOrder
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (bean.getClass() != CacheInterceptor.class) {
-			return bean;
+			return JCachePuts.replaceInterceptor(bean);
 		}
 
 		return new NotifyingCacheInterceptor((CacheInterceptor) bean, this.beans, SingletonSupplier

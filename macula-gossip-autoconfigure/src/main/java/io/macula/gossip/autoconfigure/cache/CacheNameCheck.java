@@ -1,7 +1,6 @@
 package io.macula.gossip.autoconfigure.cache;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -9,7 +8,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.macula.gossip.autoconfigure.binding.EditDistance;
-import io.macula.gossip.autoconfigure.scan.ApplicationMethods;
 import io.macula.gossip.cache.BroadcastCaches;
 import io.macula.gossip.cache.LocalCaches;
 import io.macula.gossip.support.Advisory;
@@ -20,7 +18,6 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CachingConfigurer;
-import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.support.NoOpCacheManager;
 
@@ -55,8 +52,7 @@ final class CacheNameCheck implements SmartInitializingSingleton {
 		unknown.removeIf((name) -> (name.equals("*") && (!real.isEmpty() || mayCreateCaches())) || name.isBlank()
 				|| real.contains(name));
 		if (!unknown.isEmpty() && !isCachingOff()) {
-			this.beans.getBeanProvider(CacheOperationSource.class).forEach((source) -> addAnnotated(source, real));
-			real.addAll(JCacheAnnotations.filled(this.beans));
+			real.addAll(AnnotatedCaches.names(this.beans));
 			unknown.removeIf((name) -> name.equals("*") ? !real.isEmpty() : real.contains(name));
 			unknown.forEach((name) -> warn(name, real));
 		}
@@ -83,13 +79,6 @@ final class CacheNameCheck implements SmartInitializingSingleton {
 				return type == null || !LocalCaches.isLoadBalancers(type);
 			})
 			.toList();
-	}
-
-	private void addAnnotated(CacheOperationSource source, Set<String> names) {
-		ApplicationMethods.forEach(this.beans,
-				(type, method) -> Stream.ofNullable(source.getCacheOperations(method, type))
-					.flatMap(Collection::stream)
-					.forEach((operation) -> names.addAll(operation.getCacheNames())));
 	}
 
 	private void warn(String name, Set<String> real) {

@@ -53,7 +53,7 @@ final class DirectUseCheck implements SmartInitializingSingleton {
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		if (!Boolean.FALSE.equals(this.properties.getDirectEvictions())) {
+		if (this.properties.isDirectEvictions()) {
 			this.beans.getBeanProvider(BroadcastCaches.class).ifUnique(this::check);
 		}
 	}
@@ -62,7 +62,6 @@ final class DirectUseCheck implements SmartInitializingSingleton {
 		caches.onCoveredManager(this.beans, (manager) -> {
 			// An inner bean cannot be injected, and has no listeners
 			if (this.beans.containsBean(manager)) {
-				checkUsers(manager, caches);
 				checkJCacheUsers(manager, caches);
 				checkListeners(manager, caches);
 			}
@@ -72,16 +71,12 @@ final class DirectUseCheck implements SmartInitializingSingleton {
 				() -> caches.emptyManagersUnderWildcard().forEach((manager) -> checkListeners(manager, caches)));
 	}
 
-	private void checkUsers(String manager, BroadcastCaches caches) {
-		if (this.properties.getDirectEvictions() != null || managersAreWrapped()) {
-			return;
-		}
-		List<String> users = find((bean) -> !isInfrastructure(bean.type()) && bean.gets(manager, CacheManager.class));
-		if (!users.isEmpty()) {
-			caches.limitation(
-					"The beans %s use the cache manager '%s'. What they evict directly stays cached on the other instances. Set macula.gossip.cache.direct-evictions to true to send those evictions, or to false if they need not be sent. Before you set true, remove any relay of evictions through a broker, and leave caches that your code clears and refills out of macula.gossip.cache.names."
-						.formatted(users, manager));
-		}
+	/**
+	 * Return whether one of the application's beans is injected with a cache manager.
+	 */
+	boolean isUsedDirectly(String manager) {
+		return !this.beans.containsBean(manager)
+				|| !find((bean) -> !isInfrastructure(bean.type()) && bean.gets(manager, CacheManager.class)).isEmpty();
 	}
 
 	private void checkJCacheUsers(String manager, BroadcastCaches caches) {

@@ -4,10 +4,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.check.OpenClusterCheck;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.autoconfigure.metadata.ApplicationName;
@@ -30,9 +32,10 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -64,8 +67,10 @@ import org.springframework.util.ReflectionUtils;
 public final class GossipCacheAutoConfiguration {
 
 	@Bean
-	Broadcast gossipCacheBroadcast(GossipClusterService cluster, GossipProperties properties) {
+	Broadcast gossipCacheBroadcast(GossipClusterService cluster, GossipProperties properties, Environment environment) {
 		properties.requireLinks("cache.names");
+		OpenClusterCheck.add(cluster, environment, "cache.names",
+				() -> Optional.of("Their caches would keep stale entries."));
 		return new Broadcast(cluster, Channel.CACHES, BroadcastCaches.POLICY, null,
 				properties.getDistribution().getMaxMessageSize());
 	}
@@ -84,7 +89,7 @@ public final class GossipCacheAutoConfiguration {
 			Environment environment) {
 		return new BroadcastCaches(broadcast,
 				new LocalCaches(properties.getCache().getNames(), () -> cacheManagers(beans),
-						() -> HibernateRegions.local(beans), () -> JCacheAnnotations.changed(beans),
+						() -> HibernateRegions.local(beans), () -> AnnotatedCaches.names(beans),
 						coverageLog(environment)),
 				activity,
 				ApplicationName.expected(environment, "it shares cache evictions with every other unnamed application"),
@@ -95,6 +100,12 @@ public final class GossipCacheAutoConfiguration {
 	@ConditionalOnMissingBean(ignored = StandaloneCaches.class)
 	ClusterCaches gossipClusterCaches(BroadcastCaches caches) {
 		return caches.api();
+	}
+
+	@Bean
+	@ConditionalOnBean(BroadcastCaches.class)
+	SmartInitializingSingleton gossipEvictionOrder(BroadcastCaches caches, ObjectProvider<Broadcast> channels) {
+		return () -> channels.forEach(caches::precede);
 	}
 
 	/**
@@ -129,10 +140,14 @@ public final class GossipCacheAutoConfiguration {
 	@Bean
 	@ConditionalOnFeature(FeatureSwitch.DIRECT_EVICTIONS)
 	@ConditionalOnBean(BroadcastCaches.class)
-	static DirectEvictionPostProcessor gossipDirectEvictionPostProcessor(Environment environment, BeanFactory beans) {
-		return new DirectEvictionPostProcessor(Binder.get(environment)
-			.bind("macula.gossip.cache.names", Bindable.listOf(String.class))
-			.orElseGet(List::of), beans);
+	static DirectEvictionPostProcessor gossipDirectEvictionPostProcessor(Environment environment,
+			ConfigurableListableBeanFactory beans) {
+		return new DirectEvictionPostProcessor(
+				Binder.get(environment)
+					.bind("macula.gossip.cache.names", Bindable.listOf(String.class))
+					.orElseGet(List::of),
+				beans, (manager) -> beans.getBean("gossipDirectUseCheck", DirectUseCheck.class).isUsedDirectly(manager)
+						|| JCacheAnnotations.areUsedToChange(beans));
 	}
 
 	@Bean

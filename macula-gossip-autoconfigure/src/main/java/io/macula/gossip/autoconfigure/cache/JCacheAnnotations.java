@@ -1,10 +1,8 @@
 package io.macula.gossip.autoconfigure.cache;
 
 import java.lang.annotation.Annotation;
-import java.util.Collection;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,15 +16,12 @@ import io.macula.gossip.autoconfigure.scan.AnnotatedMethods;
 import io.macula.gossip.support.OptionalClass;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.cache.annotation.AnnotationCacheOperationSource;
-import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.ClassUtils;
 
 /**
- * Finds the caches that JCache's annotations use. Spring handles those with an
- * interceptor of their own, which sends no evictions.
+ * Finds the caches that JCache's annotations use.
  */
 final class JCacheAnnotations {
 
@@ -35,45 +30,22 @@ final class JCacheAnnotations {
 	private JCacheAnnotations() {
 	}
 
-	/**
-	 * Return the caches that the annotations change, each with the problem and its fix.
-	 */
-	static Map<String, String> changed(ConfigurableListableBeanFactory beans) {
-		Map<String, String> caches = new HashMap<>();
-		if (PRESENT) {
-			for (Class<? extends Annotation> annotation : List.of(CacheRemove.class, CacheRemoveAll.class,
-					CachePut.class)) {
-				new AnnotatedMethods(beans).with(annotation)
-					.stream()
-					.filter(JCacheAnnotations::isAlone)
-					.forEach((found) -> caches.putIfAbsent(cacheName(found),
-							"JCache's @%s on %s sends no evictions, so other instances can keep stale entries. Use Spring's @Cacheable, @CachePut and @CacheEvict instead."
-								.formatted(annotation.getSimpleName(),
-										ClassUtils.getQualifiedMethodName(found.method()))));
-			}
-		}
-		return caches;
+	static boolean areUsedToChange(ConfigurableListableBeanFactory beans) {
+		return PRESENT && !names(beans, List.of(CacheRemove.class, CacheRemoveAll.class, CachePut.class)).isEmpty();
 	}
 
-	/**
-	 * Return the caches that {@code @CacheResult} fills.
-	 */
-	static List<String> filled(ConfigurableListableBeanFactory beans) {
-		return PRESENT ? new AnnotatedMethods(beans).with(CacheResult.class)
-			.stream()
-			.map(JCacheAnnotations::cacheName)
-			.toList() : List.of();
+	static List<String> names(ConfigurableListableBeanFactory beans) {
+		return PRESENT
+				? names(beans, List.of(CacheResult.class, CacheRemove.class, CacheRemoveAll.class, CachePut.class))
+				: List.of();
 	}
 
-	/**
-	 * One of Spring's annotations on the same method sends the eviction.
-	 */
-	private static boolean isAlone(AnnotatedMethods.Found<? extends Annotation> found) {
-		return Stream
-			.ofNullable(new AnnotationCacheOperationSource(false).getCacheOperations(found.method(), found.type()))
-			.flatMap(Collection::stream)
-			.noneMatch((operation) -> !(operation instanceof CacheableOperation)
-					&& operation.getCacheNames().contains(cacheName(found)));
+	private static List<String> names(ConfigurableListableBeanFactory beans,
+			List<Class<? extends Annotation>> annotations) {
+		AnnotatedMethods methods = new AnnotatedMethods(beans);
+		List<String> names = new ArrayList<>();
+		annotations.forEach((annotation) -> methods.with(annotation).forEach((found) -> names.add(cacheName(found))));
+		return names;
 	}
 
 	private static String cacheName(AnnotatedMethods.Found<? extends Annotation> found) {

@@ -37,8 +37,8 @@ public final class GossipRegistrationAutoConfiguration {
 	@ConditionalOnMissingBean(Registration.class)
 	GossipRegistration gossipRegistration(GossipClusterService cluster, Environment environment,
 			ServiceCatalog catalog) {
-		return new GossipRegistration(cluster, environment.getProperty("spring.application.name", "application"),
-				catalog);
+		return new GossipRegistration(cluster,
+				environment.getProperty("spring.application.name", "application").strip(), catalog);
 	}
 
 	@Bean

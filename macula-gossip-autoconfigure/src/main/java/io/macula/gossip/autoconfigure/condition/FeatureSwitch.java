@@ -26,7 +26,7 @@ public enum FeatureSwitch {
 
 	CACHES("macula.gossip.cache.names", FeatureSwitch::hasText),
 
-	DIRECT_EVICTIONS("macula.gossip.cache.direct-evictions", false),
+	DIRECT_EVICTIONS("macula.gossip.cache.direct-evictions", true),
 
 	LEADER("macula.gossip.leader.enabled",
 			(binder, name) -> flag(binder, name, false) || flag(binder, Standalone.PROPERTY, false)),

@@ -30,6 +30,7 @@ import org.springframework.core.env.Environment;
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnBean(GossipClusterService.class)
+@ImportRuntimeHints(GossipDashboardAutoConfiguration.Hints.class)
 public final class GossipDashboardAutoConfiguration {
 
 	@Bean
@@ -39,7 +40,6 @@ public final class GossipDashboardAutoConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
-	@ImportRuntimeHints(Hints.class)
 	static class EndpointConfiguration {
 
 		@Bean

@@ -1,10 +1,12 @@
 package io.macula.gossip.autoconfigure.dashboard;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.actuate.GossipDashboardEndpoint;
 import io.macula.gossip.actuate.InstanceFacts;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.support.Mocks;
@@ -12,11 +14,15 @@ import io.macula.gossip.support.Mocks;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.support.PropertiesLoaderUtils;
 
 /**
  * Reports this instance's uptime, leadership and version to dashboards. Thread-safe.
  */
 final class LocalFacts implements SmartInitializingSingleton, DisposableBean {
+
+	static final String VERSION = GossipDashboardEndpoint.LOCATION + "version.properties";
 
 	private final ApplicationContext context;
 
@@ -44,7 +50,18 @@ final class LocalFacts implements SmartInitializingSingleton, DisposableBean {
 		boolean primary = this.context.getBeanProvider(GossipClusterService.class).getIfUnique() == service;
 		return new InstanceFacts(System.currentTimeMillis() - this.context.getStartupDate(),
 				primary && leadership != null && leadership.isLeader(),
-				this.context.getEnvironment().getProperty("spring.application.version", ""));
+				this.context.getEnvironment().getProperty("spring.application.version", ""), starterVersion());
+	}
+
+	private static String starterVersion() {
+		try {
+			return PropertiesLoaderUtils
+				.loadProperties(new ClassPathResource(VERSION, LocalFacts.class.getClassLoader()))
+				.getProperty("version", "");
+		}
+		catch (IOException ex) {
+			return "";
+		}
 	}
 
 	@Override

@@ -1,8 +1,12 @@
 package io.macula.gossip.autoconfigure.event;
 
+import java.util.Optional;
+import java.util.Set;
+
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.check.OpenClusterCheck;
 import io.macula.gossip.autoconfigure.lifecycle.ContextTree;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeansRegistrar;
@@ -20,6 +24,7 @@ import io.micrometer.observation.ObservationRegistry;
 import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -33,6 +38,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.core.env.Environment;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -78,6 +84,19 @@ public final class GossipEventAutoConfiguration {
 	Broadcast gossipEventBroadcast(GossipClusterService cluster, LateBeans lateBeans, GossipProperties properties) {
 		return new Broadcast(cluster, Channel.EVENTS, ChannelPolicy.forEvents("events"), lateBeans.converter(),
 				properties.getDistribution().getMaxMessageSize());
+	}
+
+	/**
+	 * Spring has offered all listeners to the collector by then.
+	 */
+	@Bean
+	SmartInitializingSingleton gossipEventListenerCheck(GossipClusterService cluster, ListenerTypeCollector collector,
+			Environment environment) {
+		return () -> OpenClusterCheck.add(cluster, environment, "secret", () -> {
+			Set<String> names = collector.types().names();
+			return names.isEmpty() ? Optional.empty() : Optional
+				.of("The listeners of the cluster events %s would miss those of other machines.".formatted(names));
+		});
 	}
 
 	@Bean

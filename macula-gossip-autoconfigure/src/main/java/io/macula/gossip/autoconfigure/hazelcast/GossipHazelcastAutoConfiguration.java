@@ -1,6 +1,7 @@
 package io.macula.gossip.autoconfigure.hazelcast;
 
 import java.time.Duration;
+import java.util.Optional;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
@@ -9,6 +10,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.check.OpenClusterCheck;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.autoconfigure.lifecycle.EarlyStart;
@@ -32,6 +34,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
 
 /**
@@ -75,8 +78,10 @@ public final class GossipHazelcastAutoConfiguration {
 
 		@Bean
 		HazelcastJoin gossipHazelcastJoin(GossipClusterService cluster, EarlyStart earlyStart,
-				GossipProperties properties) {
+				GossipProperties properties, Environment environment) {
 			properties.requireLinks("hazelcast.enabled");
+			OpenClusterCheck.add(cluster, environment, "hazelcast.enabled",
+					() -> Optional.of("Each machine would found its own Hazelcast cluster."));
 			return new HazelcastJoin(cluster, earlyStart::startCluster,
 					Standalone.isActive(cluster) ? Duration.ZERO : properties.getInterval().multipliedBy(2));
 		}

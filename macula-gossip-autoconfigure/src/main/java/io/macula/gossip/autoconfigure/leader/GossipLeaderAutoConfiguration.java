@@ -4,11 +4,14 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.binding.TestEnvironment;
+import io.macula.gossip.autoconfigure.check.OpenClusterCheck;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.autoconfigure.lifecycle.ContextTree;
@@ -26,8 +29,10 @@ import io.macula.gossip.leader.job.LeaderOnlyPostProcessor;
 import io.macula.gossip.membership.FailureDetection;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.Standalone;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.ExitCodeGenerator;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -39,6 +44,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 import org.springframework.integration.leader.event.OnGrantedEvent;
 
 /**
@@ -67,6 +73,8 @@ public final class GossipLeaderAutoConfiguration {
 			if (properties.getLeader().isEnabled() || !properties.isStandalone()) {
 				properties.requireLinks("leader.enabled");
 			}
+			OpenClusterCheck.add(cluster, context.getEnvironment(), "leader.enabled",
+					() -> Optional.of("Each machine would elect its own leader, and run every job."));
 			int minimum = properties.getLeader().getMinimumNodes();
 			if (minimum < 1) {
 				throw new GossipConfigurationException("leader.minimum-nodes",
@@ -74,14 +82,41 @@ public final class GossipLeaderAutoConfiguration {
 			}
 			return new GossipLeadership(cluster, new ElectionSettings(properties.getLeader().isCandidate(), minimum,
 					properties.getInterval().multipliedBy(2), maxPause(properties), minPause(properties.getInterval())),
-					ApplicationName.expected(context.getEnvironment(),
-							"it shares its leader with every other unnamed application, and may never run its jobs"),
+					applicationName(context.getEnvironment()),
 					new LeadershipPublisher(ContextTree.synchronousPublisherOf(context)));
+		}
+
+		/**
+		 * A test's properties often replace those of the application.
+		 */
+		private static @Nullable String applicationName(Environment environment) {
+			String name = ApplicationName.of(environment);
+			if (name == null && !TestEnvironment.isTest(environment) && !Standalone.isRequested(environment)) {
+				throw new GossipConfigurationException("leader.enabled",
+						"This application has no name, so it would share its leader with every other unnamed application, and might never run its jobs.",
+						"Set spring.application.name.");
+			}
+			return name;
 		}
 
 		@Bean
 		LeaderShutdown gossipLeaderShutdown(ObjectProvider<GossipLeadership> leadership, LeaderOnlyPostProcessor jobs) {
 			return new LeaderShutdown(leadership::getIfUnique, jobs.runningJobs());
+		}
+
+		/**
+		 * {@code SpringApplication.exit} asks this before it closes the context. Only a
+		 * command-line application calls that from its main thread. A runner that does so
+		 * keeps the instance from becoming ready, and so from leading.
+		 */
+		@Bean(defaultCandidate = false)
+		ExitCodeGenerator gossipStartUpTasks(LeaderOnlyPostProcessor jobs, GossipClusterService cluster) {
+			return () -> {
+				if (Thread.currentThread().getName().equals("main") && cluster.isReady()) {
+					jobs.awaitStartUpTasks();
+				}
+				return 0;
+			};
 		}
 
 		@Bean

@@ -28,7 +28,7 @@ public final class ApplicationName {
 	 */
 	public static @Nullable String of(Environment environment) {
 		String name = environment.getProperty("spring.application.name");
-		return StringUtils.hasText(name) ? name : null;
+		return StringUtils.hasText(name) ? name.strip() : null;
 	}
 
 	/**

@@ -43,6 +43,10 @@ final class Candidate {
 
 	private final LostLeaders lostLeaders;
 
+	private final CutOffCheck cutOffCheck;
+
+	private final FullerCandidates fullerCandidates;
+
 	private final ElectionLog log;
 
 	private final ElectionWarnings warnings;
@@ -73,12 +77,16 @@ final class Candidate {
 
 	private boolean settled;
 
+	private @Nullable Long firstSettledAt;
+
 	Candidate(ElectionSettings settings, Listeners listeners, Log logger, LongSupplier wallClock) {
 		this.settings = settings;
 		this.listeners = listeners;
 		this.logger = logger;
 		this.wallClock = wallClock;
 		this.lostLeaders = new LostLeaders(logger);
+		this.cutOffCheck = new CutOffCheck(settings, logger);
+		this.fullerCandidates = new FullerCandidates(this.jobs, logger);
 		this.log = new ElectionLog(logger);
 		this.pauseCheck = new PauseCheck(settings.minPause());
 		this.warnings = new ElectionWarnings(settings, logger);
@@ -101,8 +109,14 @@ final class Candidate {
 		return this.missedRunTracker;
 	}
 
+	CutOffCheck cutOffCheck() {
+		return this.cutOffCheck;
+	}
+
 	List<String> warnings() {
-		return Stream.concat(this.warnings.current().stream(), this.missedRunTracker.current().stream()).toList();
+		return Stream.of(this.warnings.current(), this.missedRunTracker.current(), this.cutOffCheck.warnings())
+			.flatMap(List::stream)
+			.toList();
 	}
 
 	/**
@@ -115,6 +129,7 @@ final class Candidate {
 		this.election = election;
 		if (view != null && election != null) {
 			this.confirmations.check(election, now);
+			this.cutOffCheck.step(election, view.cluster(), now);
 			this.warnings.reportRivals(election, view.cluster()::hasPeers);
 		}
 		else {
@@ -132,6 +147,9 @@ final class Candidate {
 		this.steppedAt = now;
 		this.settled = election != null && election.claim().hasTicket() && election.leader(now) != null
 				&& this.handover == null && !this.pauseCheck.isPending(now) && this.lostLeaders.isEmpty();
+		if (this.settled && this.firstSettledAt == null) {
+			this.firstSettledAt = now;
+		}
 	}
 
 	/**
@@ -169,6 +187,14 @@ final class Candidate {
 		return !this.settled || now - this.steppedAt >= SETTLED_STEP.toNanos();
 	}
 
+	/**
+	 * Return whether this instance's first election has yet to end, or has only just
+	 * ended. A scheduler's first call can be that late.
+	 */
+	boolean isStarting(long now) {
+		return this.firstSettledAt == null || now - this.firstSettledAt < this.settings.initialDelay().toNanos();
+	}
+
 	private Election elect(View view, boolean active, long now) {
 		Object upSince = view.instances().get(view.self());
 		Election election = this.election;
@@ -192,6 +218,7 @@ final class Candidate {
 		this.pauseCheck.step(election, links, view.cluster()::isGone, now);
 		Map<NodeName, ?> peers = this.lostLeaders.addTo(links, election, view.cluster(), now);
 		election.history().linksChange(peers, view.cluster()::hasLeft);
+		this.fullerCandidates.check(election, now);
 		election.setStopping(!active || view.closing());
 		election.step(peers, active && view.ready(), view.connecting(), view.joining(), now);
 		return election;

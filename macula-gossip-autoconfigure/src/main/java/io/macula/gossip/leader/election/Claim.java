@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param isolated whether it took the ticket alone and nobody has joined it since. Such a
  * ticket says nothing about who came first.
  * @param leading whether it is the leader, or is still stepping down
- * @param vote its vote; {@code null} from a release that does not vote
+ * @param vote its vote
  * @param jobs its jobs, as they concern the receiver
  */
-record Claim(long version, long ticket, boolean isolated, boolean leading, @Nullable Vote vote, JobReport jobs) {
+record Claim(long version, long ticket, boolean isolated, boolean leading, Vote vote, JobReport jobs) {
 
 	/** The order of the queue. */
 	static final Comparator<Map.Entry<NodeName, Claim>> RANK = Comparator.<Map.Entry<NodeName, Claim>, Boolean>comparing(
@@ -40,7 +40,7 @@ record Claim(long version, long ticket, boolean isolated, boolean leading, @Null
 	/**
 	 * Return the next version of this claim.
 	 */
-	Claim next(long ticket, boolean isolated, boolean leading, @Nullable Vote vote) {
+	Claim next(long ticket, boolean isolated, boolean leading, Vote vote) {
 		return new Claim(this.version + 1, ticket, isolated, leading, vote, this.jobs);
 	}
 
@@ -52,23 +52,25 @@ record Claim(long version, long ticket, boolean isolated, boolean leading, @Null
 	 * Return whether the node takes part in the election of an environment.
 	 */
 	boolean concerns(String environment) {
-		return this.vote == null || this.vote.concerns(environment);
+		return this.vote.concerns(environment);
 	}
 
 	Term toTerm() {
 		return TupleTerm.of(TAG, IntegerTerm.of(this.version), IntegerTerm.of(this.ticket), Term.of(this.isolated),
-				Term.of(this.leading), (this.vote != null) ? this.vote.toTerm() : AtomTerm.UNDEFINED,
-				this.jobs.toTerm());
+				Term.of(this.leading), this.vote.toTerm(), this.jobs.toTerm());
 	}
 
 	static @Nullable Claim read(@Nullable Term term) {
-		if (term instanceof TupleTerm tuple && tuple.size() >= 5 && TAG.equals(tuple.get(0))
+		if (term instanceof TupleTerm tuple && tuple.size() >= 7 && TAG.equals(tuple.get(0))
 				&& tuple.get(1) instanceof IntegerTerm version && version.isLong()
 				&& tuple.get(2) instanceof IntegerTerm ticket && ticket.isLong() && ticket.longValue() >= 0
 				&& ticket.longValue() < Long.MAX_VALUE) {
-			return new Claim(version.longValue(), ticket.longValue(), AtomTerm.TRUE.equals(tuple.get(3)),
-					AtomTerm.TRUE.equals(tuple.get(4)), (tuple.size() > 5) ? Vote.read(tuple.get(5)) : null,
-					(tuple.size() > 6) ? JobReport.read(tuple.get(6)) : JobReport.NONE);
+			Vote vote = Vote.read(tuple.get(5));
+			JobReport jobs = JobReport.read(tuple.get(6));
+			if (vote != null && jobs != null) {
+				return new Claim(version.longValue(), ticket.longValue(), AtomTerm.TRUE.equals(tuple.get(3)),
+						AtomTerm.TRUE.equals(tuple.get(4)), vote, jobs);
+			}
 		}
 		return null;
 	}

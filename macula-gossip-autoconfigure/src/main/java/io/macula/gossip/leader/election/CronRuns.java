@@ -27,13 +27,24 @@ final class CronRuns {
 
 	private final Map<String, State> schedules = new LinkedHashMap<>();
 
+	/**
+	 * The reported times of other schedules. One may be this instance's own, in the zone
+	 * of a scheduler that Spring has not chosen yet.
+	 */
+	private final Map<String, Long> unmatched = new HashMap<>();
+
 	void declare(DeclaredJob job, long now) {
-		List<String> keys = job.schedules().stream().map(CronSchedule::key).toList();
+		List<String> declarations = job.schedules().stream().map(CronSchedule::declaration).toList();
 		this.schedules.values()
-			.removeIf((state) -> state.schedule.job().equals(job.name()) && !keys.contains(state.schedule.key()));
+			.removeIf((state) -> state.schedule.job().equals(job.name())
+					&& !declarations.contains(state.schedule.declaration()));
 		for (CronSchedule schedule : job.schedules()) {
 			// The scheduler's zone is known later, and what is accounted for stays
-			this.schedules.computeIfAbsent(schedule.key(), (key) -> new State(schedule, now)).schedule = schedule;
+			State state = this.schedules.computeIfAbsent(schedule.declaration(), (key) -> new State(schedule, now));
+			if (!state.schedule.zone().equals(schedule.zone())) {
+				state.merge(this.unmatched.getOrDefault(schedule.key(), 0L));
+			}
+			state.schedule = schedule;
 		}
 	}
 
@@ -93,7 +104,7 @@ final class CronRuns {
 		for (State state : of(job)) {
 			// A direct call passes over no run whose trigger has yet to call
 			state.passedUntil = state.wasTriggered ? state.triggeredAt : now + EARLY_MILLIS;
-			if (state.schedule.keys().stream().allMatch(untracked)) {
+			if (untracked.test(state.schedule.key())) {
 				state.accountFor(state.passedUntil);
 			}
 		}
@@ -103,18 +114,20 @@ final class CronRuns {
 		Map<String, Long> report = new HashMap<>();
 		for (State state : this.schedules.values()) {
 			long time = (state.accountedUntil > 0) ? state.accountedUntil : -state.declaredAt;
-			state.schedule.keys().forEach((key) -> report.put(key, time));
+			report.merge(state.schedule.key(), time, Math::max);
 		}
 		return report;
 	}
 
 	void merge(Map<String, Long> report) {
+		Map<String, Long> others = new HashMap<>(report);
 		for (State state : this.schedules.values()) {
-			for (String key : state.schedule.keys()) {
-				long time = report.getOrDefault(key, 0L);
-				state.accountFor(time);
-				state.declaredAt = (time < 0) ? Math.min(state.declaredAt, -time) : state.declaredAt;
-			}
+			String key = state.schedule.key();
+			state.merge(report.getOrDefault(key, 0L));
+			others.remove(key);
+		}
+		if (this.unmatched.size() < JobReport.MAX_JOBS) {
+			others.forEach((key, time) -> this.unmatched.merge(key, time, Math::max));
 		}
 	}
 
@@ -151,6 +164,14 @@ final class CronRuns {
 
 		boolean isDue(long after, long until) {
 			return !this.schedule.next(Instant.ofEpochMilli(after)).isAfter(Instant.ofEpochMilli(until));
+		}
+
+		/**
+		 * Take a time of another instance's report.
+		 */
+		void merge(long time) {
+			accountFor(time);
+			this.declaredAt = (time < 0) ? Math.min(this.declaredAt, -time) : this.declaredAt;
 		}
 
 		void accountFor(long time) {

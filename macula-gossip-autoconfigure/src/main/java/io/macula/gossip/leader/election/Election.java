@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.macula.gossip.NodeName;
@@ -96,7 +97,7 @@ final class Election {
 		this.environment = environment;
 		this.otherLeaders = new OtherLeaders(self, this.peers);
 		this.jobs = new JobExchange(this.peers, jobs);
-		this.claim = new Claim(1, 0, false, false, new Vote(null, false, 1, false, environment), JobReport.NONE);
+		this.claim = new Claim(1, 0, false, false, new Vote(null, false, 1, false, environment), JobReport.EMPTY);
 		this.settings = settings;
 		this.calls = new CallQueue(self, this.peers, now);
 		this.listeningSince = now;
@@ -202,6 +203,14 @@ final class Election {
 		return this.peers.names();
 	}
 
+	Stream<Map.Entry<NodeName, Claim>> claims() {
+		return this.peers.claims();
+	}
+
+	Set<NodeName> candidates() {
+		return claims().map(Map.Entry::getKey).collect(Collectors.toSet());
+	}
+
 	/**
 	 * Take the current state of the cluster, and decide.
 	 * @param links the other connected instances, each with a value that identifies its
@@ -275,7 +284,7 @@ final class Election {
 		return isConfirmed() && this.peers.claims()
 			.map(Map.Entry::getValue)
 			.filter((claim) -> claim.hasTicket() || claim.leading())
-			.flatMap((claim) -> Stream.ofNullable(claim.vote()))
+			.map(Claim::vote)
 			.mapToLong(Vote::reach)
 			.max()
 			.orElse(Long.MAX_VALUE) <= reach();
@@ -334,7 +343,7 @@ final class Election {
 	private boolean reachesEnough(Map.Entry<NodeName, Claim> entry) {
 		Vote vote = entry.getValue().vote();
 		return entry.getKey().equals(this.self) ? reach() >= this.settings.minimumNodes()
-				: vote == null || (vote.eligible() && vote.concerns(this.environment));
+				: vote.eligible() && vote.concerns(this.environment);
 	}
 
 	private boolean isLeading(NodeName node) {
@@ -343,8 +352,7 @@ final class Election {
 	}
 
 	/**
-	 * Count the votes for this node. It has none unless it votes for itself. A linked
-	 * peer from a release without voting counts as one vote.
+	 * Count the votes for this node. It has none unless it votes for itself.
 	 */
 	private long countVotes() {
 		return !this.self.equals(this.votedFor) ? 0
@@ -352,7 +360,7 @@ final class Election {
 	}
 
 	private boolean votesForThisNode(Claim claim) {
-		return claim.vote() == null || this.self.equals(claim.vote().candidate());
+		return this.self.equals(claim.vote().candidate());
 	}
 
 	long reach() {
@@ -480,7 +488,7 @@ final class Election {
 	}
 
 	Vote ownVote() {
-		return Objects.requireNonNull(this.claim.vote());
+		return this.claim.vote();
 	}
 
 	boolean wasPaused(long now) {

@@ -64,6 +64,45 @@ final class ElectionJobGate implements JobGate {
 	}
 
 	@Override
+	public BooleanSupplier checkReach() {
+		long question;
+		synchronized (this.runner) {
+			question = this.candidate.cutOffCheck().ask();
+		}
+		return () -> {
+			synchronized (this.runner) {
+				// Without an election, a test has decided who leads
+				return this.candidate.cutOffCheck().allows(question, this.candidate.election(), this.loop.now())
+						|| ((this.candidate.election() == null || this.loop.override() != null)
+								&& this.leader.getAsBoolean());
+			}
+		};
+	}
+
+	@Override
+	public void awaitReach(BooleanSupplier reached) {
+		if (!reached.getAsBoolean()) {
+			this.runner.sendClaims();
+			this.runner
+				.awaitAnswers(() -> reached.getAsBoolean() || !this.candidate.cutOffCheck().warnings().isEmpty());
+		}
+	}
+
+	@Override
+	public boolean isStarting() {
+		synchronized (this.runner) {
+			return this.loop.mayComeToLead() && this.candidate.isStarting(this.loop.now());
+		}
+	}
+
+	@Override
+	public boolean leadsOrMayLeadSoon() {
+		synchronized (this.runner) {
+			return this.loop.leadsOrMayLeadSoon();
+		}
+	}
+
+	@Override
 	public void end(String job) {
 		synchronized (this.runner) {
 			this.candidate.end(job);
@@ -129,6 +168,12 @@ final class ElectionJobGate implements JobGate {
 		 * Wait until a leader whose link has closed has linked again, or counts as ended.
 		 */
 		void awaitLostLeader();
+
+		/**
+		 * Wait for a condition, at most until the other candidates have answered or gone
+		 * silent.
+		 */
+		void awaitAnswers(BooleanSupplier done);
 
 		/**
 		 * A job has begun on this thread.

@@ -28,18 +28,14 @@ final class ElectionLog {
 			this.logger
 				.debug(after.hasTicket() ? "Took ticket " + after.ticket() : "Dropped ticket " + before.ticket());
 		}
-		NodeName candidate = candidateOf(after);
-		if (!Objects.equals(candidate, candidateOf(before))) {
-			this.logger.debug(
-					(candidate != null) ? "Voting for " + candidate : "Withdrew the vote for " + candidateOf(before));
+		NodeName candidate = after.vote().candidate();
+		if (!Objects.equals(candidate, before.vote().candidate())) {
+			this.logger.debug((candidate != null) ? "Voting for " + candidate
+					: "Withdrew the vote for " + before.vote().candidate());
 		}
 		if (after.leading() != before.leading()) {
 			this.logger.debug(after.leading() ? "Took the lead" : "Released the lead, so a successor may start");
 		}
-	}
-
-	private static @Nullable NodeName candidateOf(Claim claim) {
-		return (claim.vote() != null) ? claim.vote().candidate() : null;
 	}
 
 	void leaderIs(@Nullable NodeName leader) {

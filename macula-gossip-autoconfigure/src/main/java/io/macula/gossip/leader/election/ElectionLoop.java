@@ -1,5 +1,6 @@
 package io.macula.gossip.leader.election;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ElectionLoop {
 
+	private static final Duration FIRST_ELECTION = Duration.ofSeconds(30);
+
 	private final ElectionSettings settings;
 
 	private final ClusterState cluster;
@@ -37,6 +40,8 @@ final class ElectionLoop {
 	private ClusterState.@Nullable Inputs inputs;
 
 	private Map<NodeName, Instant> links = Map.of();
+
+	private @Nullable Long awaitedSince;
 
 	private boolean started;
 
@@ -119,6 +124,20 @@ final class ElectionLoop {
 	 */
 	boolean isElecting() {
 		return (mayComeToLead() && leader() == null) || hasLostLeader();
+	}
+
+	/**
+	 * Return whether this instance leads, or is in an election that has not taken too
+	 * long. Too few candidates may be running.
+	 */
+	boolean leadsOrMayLeadSoon() {
+		if (wasElected() || !isElecting() || !this.cluster.hasBeenReady()) {
+			return wasElected() || isElecting();
+		}
+		long since = Objects.requireNonNullElse(this.awaitedSince, now());
+		this.awaitedSince = since;
+		return this.cluster.read().ready()
+				&& now() - since < FIRST_ELECTION.plus(this.settings.initialDelay()).toNanos();
 	}
 
 	/**

@@ -164,6 +164,11 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 		waitWhile(this.loop::hasLostLeader, LostLeaders.TIMEOUT.multipliedBy(2));
 	}
 
+	@Override
+	public void awaitAnswers(BooleanSupplier done) {
+		waitWhile(() -> !done.getAsBoolean(), CALL_TIMEOUT);
+	}
+
 	private synchronized void waitWhile(BooleanSupplier condition, Duration timeout) {
 		long deadline = System.nanoTime() + timeout.toNanos();
 		try {

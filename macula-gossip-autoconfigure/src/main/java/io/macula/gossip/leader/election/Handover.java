@@ -1,7 +1,6 @@
 package io.macula.gossip.leader.election;
 
 import java.time.Duration;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 import org.apache.commons.logging.Log;
@@ -23,15 +22,15 @@ record Handover(Election election, long since, CompletableFuture<?> revoked) {
 	static final Duration TIMEOUT = Duration.ofSeconds(20);
 
 	/**
-	 * Let the successor start once the listeners have returned, or the time is up. A
-	 * successor that does not read job reports also waits for the jobs.
+	 * Let the successor start once the listeners have returned, or the time is up. It
+	 * skips the jobs that are still running here.
 	 * @return whether the handover has ended
 	 */
 	boolean tryEnd(Candidate.Listeners events, JobState jobs, Log logger, long now) {
 		if (now - this.since >= TIMEOUT.toNanos()) {
 			logger.debug("The handover has reached its timeout");
 		}
-		if (this.revoked.isDone() && this.election.jobs().allReadJobReports()) {
+		if (this.revoked.isDone()) {
 			this.election.released();
 		}
 		if ((!this.revoked.isDone() || !jobs.running().isEmpty()) && now - this.since < TIMEOUT.toNanos()) {
@@ -42,11 +41,6 @@ record Handover(Election election, long since, CompletableFuture<?> revoked) {
 			logger.warn(
 					"Handing over leadership although %s has not returned within %d s. Run long tasks on a thread of their own."
 						.formatted(listener, TIMEOUT.toSeconds()));
-		}
-		if (!jobs.running().isEmpty() && !this.election.jobs().allReadJobReports()) {
-			logger.warn(
-					"Handing over leadership although the @LeaderOnly methods %s are still running. A successor of an earlier release may start them again."
-						.formatted(new TreeSet<>(jobs.running())));
 		}
 		this.election.released();
 		return true;

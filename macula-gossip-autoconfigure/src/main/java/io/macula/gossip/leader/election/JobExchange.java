@@ -3,7 +3,6 @@ package io.macula.gossip.leader.election;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -94,11 +93,11 @@ final class JobExchange {
 	}
 
 	private Set<String> unknownJobs(Peer peer) {
-		JobReport report = (peer.claim != null) ? peer.claim.jobs() : JobReport.NONE;
+		JobReport report = (peer.claim != null) ? peer.claim.jobs() : JobReport.EMPTY;
 		Set<String> unknown = new HashSet<>(report.running());
 		unknown.removeAll(this.jobs.declared().keySet());
 		// No instance declares a method that only the application calls
-		Optional.ofNullable(report.inventory()).ifPresent((inventory) -> unknown.retainAll(inventory.jobs()));
+		unknown.retainAll(report.inventory().jobs());
 		return unknown;
 	}
 
@@ -108,13 +107,6 @@ final class JobExchange {
 	@Nullable JobInventory inventoryOf(NodeName node) {
 		Peer peer = this.peers.get(node);
 		return (peer != null && peer.claim != null) ? peer.claim.jobs().inventory() : null;
-	}
-
-	/**
-	 * Return whether every possible successor skips the jobs that this node still runs.
-	 */
-	boolean allReadJobReports() {
-		return this.peers.claims().noneMatch((entry) -> entry.getValue().jobs().isAbsent());
 	}
 
 }

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  * The jobs that an instance has.
  *
  * @param jobs the names of its {@linkplain DeclaredJob declared jobs}
- * @param cronRuns for each of its {@linkplain CronSchedule#keys() schedules}, the time up
+ * @param cronRuns for each of its {@linkplain CronSchedule#key() schedules}, the time up
  * to which the runs are accounted for, in milliseconds since the epoch; until then, the
  * negated time since which the schedule is known
  */
 record JobInventory(Set<String> jobs, Map<String, Long> cronRuns) {
 
-	/** Version 0.1.0 warns early about a leader with its own application version. */
-	private static final Term NO_VERSION = BinaryTerm.ofUtf8("-");
+	/** Fills the first element, which nobody reads. */
+	private static final Term UNUSED = BinaryTerm.ofUtf8("-");
 
 	JobInventory {
 		jobs = Set.copyOf(jobs);
@@ -32,7 +32,7 @@ record JobInventory(Set<String> jobs, Map<String, Long> cronRuns) {
 	}
 
 	Term toTerm() {
-		return TupleTerm.of(NO_VERSION, JobReport.toTerm(this.jobs),
+		return TupleTerm.of(UNUSED, JobReport.toTerm(this.jobs),
 				ListTerm.of(this.cronRuns.entrySet()
 					.stream()
 					.<Term>map((run) -> TupleTerm.of(BinaryTerm.ofUtf8(run.getKey()), IntegerTerm.of(run.getValue())))

@@ -1,10 +1,10 @@
 package io.macula.gossip.leader.election;
 
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.BinaryTerm;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
@@ -16,12 +16,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param started the jobs that it has started since the two were linked
  * @param running the jobs that it still runs although it no longer leads
- * @param inventory its jobs, or {@code null} from a release that does not list them
+ * @param inventory its jobs
  */
-record JobReport(Set<String> started, Set<String> running, @Nullable JobInventory inventory) {
+record JobReport(Set<String> started, Set<String> running, JobInventory inventory) {
 
-	/** Stands for the report of a release that neither sends nor reads one. */
-	static final JobReport NONE = new JobReport(Set.of(), Set.of(), null);
+	static final JobReport EMPTY = new JobReport(Set.of(), Set.of(), new JobInventory(Set.of(), Map.of()));
 
 	/**
 	 * Maximum number of jobs that are read from other nodes.
@@ -33,22 +32,20 @@ record JobReport(Set<String> started, Set<String> running, @Nullable JobInventor
 		running = Set.copyOf(running);
 	}
 
-	boolean isAbsent() {
-		return this == NONE;
-	}
-
 	Term toTerm() {
-		return TupleTerm.of(toTerm(this.started), toTerm(this.running),
-				(this.inventory != null) ? this.inventory.toTerm() : AtomTerm.UNDEFINED);
+		return TupleTerm.of(toTerm(this.started), toTerm(this.running), this.inventory.toTerm());
 	}
 
 	static Term toTerm(Set<String> jobs) {
 		return ListTerm.of(jobs.stream().<Term>map(BinaryTerm::ofUtf8).toList());
 	}
 
-	static JobReport read(Term term) {
-		return (term instanceof TupleTerm tuple && tuple.size() >= 2) ? new JobReport(names(tuple.get(0)),
-				names(tuple.get(1)), (tuple.size() > 2) ? JobInventory.read(tuple.get(2)) : null) : NONE;
+	static @Nullable JobReport read(Term term) {
+		if (!(term instanceof TupleTerm tuple && tuple.size() >= 3)) {
+			return null;
+		}
+		JobInventory inventory = JobInventory.read(tuple.get(2));
+		return (inventory != null) ? new JobReport(names(tuple.get(0)), names(tuple.get(1)), inventory) : null;
 	}
 
 	static Set<String> names(Term term) {

@@ -75,10 +75,7 @@ final class JobState {
 	}
 
 	void received(JobReport report) {
-		JobInventory inventory = report.inventory();
-		if (inventory != null) {
-			this.cronRuns.merge(inventory.cronRuns());
-		}
+		this.cronRuns.merge(report.inventory().cronRuns());
 		if (this.startedElsewhere.size() < JobReport.MAX_JOBS) {
 			this.startedElsewhere.addAll(report.started());
 		}

@@ -16,9 +16,9 @@ import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the leader for an instance that is no candidate. It sends no claim, so candidates
- * of no release count it. While a leader responds, it asks no other instance. Polled by
- * one thread at a time, and read on any.
+ * Finds the leader for an instance that is no candidate. It sends no claim, so no
+ * candidate counts it. While a leader responds, it asks no other instance. Polled by one
+ * thread at a time, and read on any.
  */
 final class LeaderObserver {
 

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.leader.job.DeclaredJob;
+import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MissedRunTracker {
 
-	private static final Duration LEADER_WITHOUT_JOB = Duration.ofSeconds(25);
+	static final Duration LEADER_WITHOUT_JOB = Duration.ofSeconds(25);
 
 	/** A deployment keeps changing the candidates, which restarts this time. */
 	private static final Duration DEPLOYMENT = Duration.ofMinutes(10);
@@ -163,7 +164,7 @@ final class MissedRunTracker {
 		if (!election.jobs().unknownJobs().isEmpty()) {
 			this.logger.warn(
 					"Taking over leadership although a previous leader still runs the @LeaderOnly methods %s. If this instance has them under another name, they may run side by side."
-						.formatted(election.jobs().unknownJobs()));
+						.formatted(LogText.sanitize(election.jobs().unknownJobs().toString(), 2000)));
 		}
 	}
 
@@ -220,7 +221,7 @@ final class MissedRunTracker {
 		this.startUpTasksRun.values().removeIf((ran) -> ran);
 		if (!this.hadLeader && !this.startUpTasksRun.isEmpty()) {
 			String advice = wasReady
-					? "In an application that exits after start-up, remove @LeaderOnly or set spring.main.keep-alive=true."
+					? "In an application that exits after start-up, let main return or call SpringApplication.exit, instead of closing the context."
 					: "It has never been ready, and only a ready instance can lead. Check for a runner that does not return.";
 			this.logger.warn("This instance stops before a leader has run the @LeaderOnly start-up tasks %s. %s"
 				.formatted(this.startUpTasksRun.keySet(), advice));

@@ -48,7 +48,7 @@ final class OtherLeaders {
 	Stream<NodeName> reportedIn(String environment) {
 		return this.peers.claims().<NodeName>mapMulti((entry, leaders) -> {
 			Vote vote = entry.getValue().vote();
-			NodeName leader = (vote != null && vote.concerns(environment)) ? vote.leader() : null;
+			NodeName leader = vote.concerns(environment) ? vote.leader() : null;
 			if (leader != null && !leader.equals(this.self)) {
 				leaders.accept(leader);
 			}

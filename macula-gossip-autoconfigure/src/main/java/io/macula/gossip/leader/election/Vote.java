@@ -1,5 +1,7 @@
 package io.macula.gossip.leader.election;
 
+import java.util.Objects;
+
 import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.BinaryTerm;
@@ -52,13 +54,13 @@ record Vote(@Nullable NodeName candidate, boolean leading, long reach, boolean e
 	}
 
 	static @Nullable Vote read(Term term) {
-		if (term instanceof TupleTerm tuple && tuple.size() >= 4 && tuple.get(0) instanceof BinaryTerm candidate
-				&& tuple.get(2) instanceof IntegerTerm reach && reach.isLong()) {
+		if (term instanceof TupleTerm tuple && tuple.size() >= 5 && tuple.get(0) instanceof BinaryTerm candidate
+				&& tuple.get(2) instanceof IntegerTerm reach && reach.isLong()
+				&& tuple.get(4) instanceof BinaryTerm environment) {
 			String name = candidate.utf8();
-			String environment = (tuple.size() > 4 && tuple.get(4) instanceof BinaryTerm text) ? text.utf8() : null;
 			return new Vote((name != null && NodeName.isValid(name)) ? NodeName.of(name) : null,
 					AtomTerm.TRUE.equals(tuple.get(1)), reach.longValue(), AtomTerm.TRUE.equals(tuple.get(3)),
-					(environment != null) ? environment : "");
+					Objects.toString(environment.utf8(), ""));
 		}
 		return null;
 	}

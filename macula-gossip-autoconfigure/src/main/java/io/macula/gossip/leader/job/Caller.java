@@ -125,6 +125,7 @@ public enum Caller {
 	static @Nullable Object mark(MethodInvocation call) throws Throwable {
 		of((ProxyMethodInvocation) call);
 		StartUpScope.includes((ProxyMethodInvocation) call);
+		SchedulerCall.is((ProxyMethodInvocation) call);
 		return call.proceed();
 	}
 

@@ -3,7 +3,6 @@ package io.macula.gossip.leader.job;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
-import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,20 +14,13 @@ import org.springframework.scheduling.support.CronExpression;
  * @param job the job's name
  * @param expression the expression
  * @param zone the zone in which Spring evaluates it
- * @param declaredZone the annotation's zone, or else the default zone when the job's bean
- * was created
  * @param scheduler the qualifier of the scheduler whose clock gives the zone, or
  * {@code null} if the annotation has one
  */
-public record CronSchedule(String job, CronExpression expression, ZoneId zone, ZoneId declaredZone,
-		@Nullable String scheduler) {
-
-	public CronSchedule(String job, CronExpression expression, ZoneId zone) {
-		this(job, expression, zone, zone, null);
-	}
+public record CronSchedule(String job, CronExpression expression, ZoneId zone, @Nullable String scheduler) {
 
 	CronSchedule withZone(ZoneId zone) {
-		return new CronSchedule(this.job, this.expression, zone, this.declaredZone, this.scheduler);
+		return new CronSchedule(this.job, this.expression, zone, this.scheduler);
 	}
 
 	/**
@@ -36,19 +28,14 @@ public record CronSchedule(String job, CronExpression expression, ZoneId zone, Z
 	 * changes the expression starts a new schedule.
 	 */
 	public String key() {
-		return key(this.declaredZone);
+		return this.job + " " + this.expression + " " + this.zone;
 	}
 
 	/**
-	 * Return the {@link #key()}, which is the only name that a release before 0.7.9
-	 * knows, and the one that instances with different default zones share.
+	 * Return a name that stays the same when the scheduler's zone becomes known.
 	 */
-	public List<String> keys() {
-		return this.zone.equals(this.declaredZone) ? List.of(key()) : List.of(key(), key(this.zone));
-	}
-
-	private String key(ZoneId zone) {
-		return this.job + " " + this.expression + " " + zone;
+	public String declaration() {
+		return (this.scheduler != null) ? this.job + " " + this.expression : key();
 	}
 
 	/**

@@ -54,7 +54,7 @@ public record DeclaredJob(String name, boolean startUpTask, List<CronSchedule> s
 				String zone = Objects.toString(values.resolveStringValue(scheduled.zone()), "");
 				ZoneId declared = zone.isBlank() ? ZoneId.systemDefault()
 						: StringUtils.parseTimeZoneString(zone).toZoneId();
-				schedules.add(new CronSchedule(job, CronExpression.parse(cron), declared, declared,
+				schedules.add(new CronSchedule(job, CronExpression.parse(cron), declared,
 						zone.isBlank() ? scheduled.scheduler() : null));
 			}
 		}

@@ -25,6 +25,8 @@ public final class Job {
 
 	private final @Nullable ListenerMethod listener;
 
+	private boolean async;
+
 	private CatchingUp catchingUp = CatchingUp.NO;
 
 	Job(String bean, Method method, ConfigurableListableBeanFactory beans) {
@@ -34,6 +36,7 @@ public final class Job {
 			.collect(Collectors.joining(",", bean + "." + method.getName() + "(", ")")),
 				FirstRun.of(method, beans).orElse(null), ReactiveMethod.of(method).orElse(null),
 				ListenerMethod.of(method));
+		this.async = ListenerMethod.isAsync(method);
 	}
 
 	public Job(String name, @Nullable FirstRun firstRun, @Nullable ReactiveMethod reactive,
@@ -68,6 +71,10 @@ public final class Job {
 
 	boolean isStartUpTask() {
 		return this.firstRun != null && !this.firstRun.recurring();
+	}
+
+	boolean isAsync() {
+		return this.async;
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.macula.gossip.leader.job;
 
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BooleanSupplier;
@@ -14,6 +15,8 @@ import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.reactive.ReactiveMethod;
+import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -49,6 +52,8 @@ public final class JobCalls {
 
 	private final LeaderJobs jobs;
 
+	private final KeepAlive keepAlive;
+
 	private final ConfigurableApplicationContext context;
 
 	private final JobStatistics statistics;
@@ -66,6 +71,7 @@ public final class JobCalls {
 			this.catchUps.keepLostTasks();
 			catchUp.run();
 		}), this.catchUps::execute, new RetryingExecutor(this.listeners), logger);
+		this.keepAlive = new KeepAlive(this.jobs::owesStartUpTasks);
 		// Calls that remain at shutdown are reported
 		this.listeners.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
 	}
@@ -75,10 +81,12 @@ public final class JobCalls {
 	}
 
 	void declare(DeclaredJob job) {
-		this.jobs.declare(job);
 		if (!Standalone.isRequested(this.context.getEnvironment())
 				&& job.schedules().stream().anyMatch((schedule) -> schedule.scheduler() != null)) {
 			this.scheduling.get().zones().apply(job, this.jobs::declare);
+		}
+		else {
+			this.jobs.declare(job);
 		}
 	}
 
@@ -87,24 +95,62 @@ public final class JobCalls {
 		ListenerMethod listener = job.listener();
 		NodeDown down = (listener != null && caller == Caller.CLUSTER) ? listener.departureIn(call.getArguments())
 				: null;
-		// The other node is alive, and the election may not know yet that this one has
-		// left
-		if (Caller.eventOf(call) instanceof NodeDownEvent event && event.getReason() == NodeDownReason.STOPPED
+		if (Caller.eventOf(call) instanceof NodeDownEvent event && isNoLoss(event)
 				&& (down != null || this.jobs.isElectedIn(event.getCluster()))) {
 			return invoke(job, caller, call, () -> {
-				this.jobs.skipForOwnStop(job);
+				this.jobs.skipForNoLoss(job);
 				return false;
 			});
 		}
+		if (Caller.eventOf(call) instanceof NodeDownEvent event && event.getReason() == NodeDownReason.UNRESPONSIVE
+				&& (down != null || (this.jobs.isElectedIn(event.getCluster()) && !JobFrame.isActive()))) {
+			// Another method may need its caller's transaction, so it is held only if it
+			// must be
+			boolean waits = down == null && job.reactive() == null && Caller.isMembershipListener(call);
+			return invokeOrHold(job, caller, call, this.jobs.unlessCutOff(job, NodeDown.of(event), waits));
+		}
 		if (down != null) {
-			return invoke(job, caller, call, () -> this.jobs.begin(job, down, () -> resume(job, caller, call)));
+			return invokeOrHold(job, caller, call, down);
 		}
 		if (job.reactive() == null && Caller.isMembershipListener(call)) {
 			this.jobs.awaitLostLeader();
 		}
-		return invoke(job, caller, call,
-				() -> this.jobs.begin(job, caller, ScopedJobBeans.targetOf(Objects.requireNonNull(call.getThis())),
-						() -> CatchUpFrame.run(() -> repeat(job, call))));
+		return invoke(job, caller, call, () -> begin(job, caller, call));
+	}
+
+	private boolean begin(Job job, Caller caller, ProxyMethodInvocation call) {
+		Runnable repeat = () -> CatchUpFrame.run(() -> repeat(job, call));
+		if (job.firstRun() == null && caller == Caller.APPLICATION
+				&& this.jobs.skipsTask(job, () -> SchedulerCall.is(call), Arrays.asList(call.getArguments()), repeat)) {
+			return false;
+		}
+		boolean begun = this.jobs.begin(job, caller, ScopedJobBeans.targetOf(Objects.requireNonNull(call.getThis())),
+				repeat);
+		if (begun && job.isStartUpTask()) {
+			this.keepAlive.taskBegun();
+		}
+		else if (job.isStartUpTask()) {
+			this.keepAlive.check();
+		}
+		return begun;
+	}
+
+	void awaitStartUpTasks() {
+		this.keepAlive.awaitBeforeExit();
+	}
+
+	private @Nullable Object invokeOrHold(Job job, Caller caller, ProxyMethodInvocation call, NodeDown down)
+			throws Throwable {
+		return invoke(job, caller, call, () -> this.jobs.begin(job, down, () -> resume(job, caller, call)));
+	}
+
+	/**
+	 * With {@code STOPPED} the other node is alive, and the election may not know yet
+	 * that this one has left. An untrusted node can have any name and metadata.
+	 */
+	private static boolean isNoLoss(NodeDownEvent event) {
+		return event.getReason() == NodeDownReason.STOPPED
+				|| (event.getSource() != null && ServiceInternals.of(event.getSource()).wasOnUntrustedMachine(event));
 	}
 
 	private @Nullable Object invoke(Job job, Caller caller, ProxyMethodInvocation call, BooleanSupplier begin)
@@ -182,8 +228,8 @@ public final class JobCalls {
 	 * Repeat a call through the bean's proxy, so that all its advice applies.
 	 */
 	private void repeat(Job job, ProxyMethodInvocation call) {
-		FirstRun firstRun = Objects.requireNonNull(job.firstRun());
-		if (job.reactive() == null && firstRun.scheduled()) {
+		FirstRun firstRun = job.firstRun();
+		if (job.reactive() == null && firstRun != null && firstRun.scheduled()) {
 			this.scheduling.get().observedCall(call.getProxy(), call.getMethod()).run();
 			return;
 		}
@@ -205,7 +251,8 @@ public final class JobCalls {
 
 	private void failed(Job job, @Nullable Throwable failure) {
 		if (failure != null && !isCutOff(job, failure)) {
-			logger.error("The @LeaderOnly method %s failed".formatted(job.name()), failure);
+			logger.error("The @LeaderOnly method %s failed".formatted(job.name()),
+					(job.listener() != null) ? LogText.sanitizeMessages(failure) : failure);
 		}
 	}
 
@@ -229,6 +276,7 @@ public final class JobCalls {
 	}
 
 	void close() {
+		this.keepAlive.close();
 		this.jobs.close();
 		this.listenerThreads.shutDown(this.listeners);
 		this.catchUps.close();

@@ -10,6 +10,15 @@ final class JobFrame {
 	private JobFrame() {
 	}
 
+	/**
+	 * Return whether this thread is in a job, which has passed the checks for its event.
+	 */
+	static boolean isActive() {
+		return StackWalker.getInstance()
+			.walk((frames) -> frames.anyMatch((frame) -> frame.getClassName().equals(JobFrame.class.getName())
+					&& frame.getMethodName().equals("run")));
+	}
+
 	static @Nullable Object run(Body body) throws Throwable {
 		return body.run();
 	}

@@ -1,6 +1,7 @@
 package io.macula.gossip.leader.job;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 import io.macula.gossip.leader.Leadership;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,35 @@ public interface JobGate {
 	 * ended.
 	 */
 	default void awaitLostLeader() {
+	}
+
+	/**
+	 * Begin to check that a node's silence does not mean that this instance is cut off.
+	 * @return tells whether that is certain by now
+	 */
+	default BooleanSupplier checkReach() {
+		return () -> true;
+	}
+
+	/**
+	 * Wait a limited time for the result of {@link #checkReach()}.
+	 */
+	default void awaitReach(BooleanSupplier reached) {
+	}
+
+	/**
+	 * Return whether this instance is a candidate whose first election is hardly over.
+	 */
+	default boolean isStarting() {
+		return false;
+	}
+
+	/**
+	 * Return whether this instance leads, or its first election may still make it the
+	 * leader.
+	 */
+	default boolean leadsOrMayLeadSoon() {
+		return false;
 	}
 
 	/**

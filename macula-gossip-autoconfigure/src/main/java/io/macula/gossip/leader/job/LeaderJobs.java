@@ -1,6 +1,7 @@
 package io.macula.gossip.leader.job;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -9,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -36,6 +38,14 @@ public final class LeaderJobs {
 	 * This instance may have to catch up on them when it leads.
 	 */
 	private final Map<Job, SkippedCall> owed = new LinkedHashMap<>();
+
+	private final SkippedTasks tasks = new SkippedTasks();
+
+	/** The jobs whose skipped tasks are being repeated. */
+	private final Set<Job> repeating = ConcurrentHashMap.newKeySet();
+
+	/** The start-up tasks that were skipped here, and have not ended since. */
+	private final Set<Job> unfinished = ConcurrentHashMap.newKeySet();
 
 	private final Set<String> startedHere = ConcurrentHashMap.newKeySet();
 
@@ -70,16 +80,30 @@ public final class LeaderJobs {
 		this.gate.get().awaitLostLeader();
 	}
 
+	/**
+	 * Make a call for a silent node depend on this instance's not being cut off.
+	 * @param waits whether the caller may block for the answer
+	 */
+	NodeDown unlessCutOff(Job job, NodeDown down, boolean waits) {
+		JobGate gate = this.gate.get();
+		BooleanSupplier reached = gate.checkReach();
+		if (waits && gate.mayBegin(job.name())) {
+			gate.awaitReach(reached);
+		}
+		return down.certainWhen(reached);
+	}
+
 	boolean isElectedIn(String cluster) {
 		return this.gate.get().isElectedIn(cluster);
 	}
 
 	/**
-	 * Count a call for a {@code STOPPED} event, which no instance has to make.
+	 * Count a call for a {@code STOPPED} event or an untrusted node, which no instance
+	 * has to make.
 	 */
-	void skipForOwnStop(Job job) {
+	void skipForNoLoss(Job job) {
 		this.skipped.increment();
-		debug("Skipped %s, because its event only reports that this node has stopped", job);
+		debug("Skipped %s, because its event reports that this node has stopped, or is about an untrusted node", job);
 	}
 
 	long skipped() {
@@ -119,6 +143,9 @@ public final class LeaderJobs {
 			reportSkipped(job, caller);
 		}
 		if (owed) {
+			if (job.isStartUpTask()) {
+				this.unfinished.add(job);
+			}
 			synchronized (this.owed) {
 				this.owed.put(job, new SkippedCall(bean, repeat, new AtomicBoolean()));
 			}
@@ -129,6 +156,46 @@ public final class LeaderJobs {
 			gate.dropped(job.name(), caller == Caller.CLUSTER);
 		}
 		return false;
+	}
+
+	/**
+	 * Return whether a call is skipped because it belongs to a scheduler's task that gets
+	 * a catch-up run, or is having it.
+	 * @param task tells whether it does belong to a task
+	 */
+	public boolean skipsTask(Job job, BooleanSupplier task, List<?> arguments, Runnable repeat) {
+		JobGate gate = this.gate.get();
+		boolean skips = this.repeating.contains(job) ? task.getAsBoolean()
+				: gate.isStarting() && !gate.mayBegin(job.name()) && !isSettled(job) && task.getAsBoolean()
+						&& this.tasks.add(job, arguments, repeat);
+		if (skips) {
+			this.skipped.increment();
+			catchUp();
+		}
+		return skips;
+	}
+
+	private void repeatTasks(Job job) {
+		this.repeating.add(job);
+		try {
+			if (!this.gate.get().mayBegin(job.name())) {
+				this.tasks.withdraw(job);
+			}
+			else if (!isSettled(job)) {
+				this.tasks.take(job).forEach(Runnable::run);
+			}
+		}
+		finally {
+			this.repeating.remove(job);
+		}
+	}
+
+	/**
+	 * Return whether this instance is running a skipped start-up task, or is about to.
+	 */
+	boolean owesStartUpTasks() {
+		return !this.unfinished.isEmpty()
+				&& (this.gate.get().leadsOrMayLeadSoon() || this.unfinished.stream().anyMatch(Job::isCatchingUp));
 	}
 
 	/**
@@ -162,7 +229,7 @@ public final class LeaderJobs {
 		ListenerMethod listener = job.listener();
 		NodeDownCalls queue = this.nodeDowns.computeIfAbsent((listener != null && listener.async()) ? job.name() : "",
 				(key) -> new NodeDownCalls(this.gate, this.listeners, this.logger));
-		if (queue.isIdle() && this.gate.get().begin(job.name(), false)) {
+		if (down.certain().getAsBoolean() && queue.isIdle() && this.gate.get().begin(job.name(), false)) {
 			return true;
 		}
 		this.skipped.increment();
@@ -179,6 +246,7 @@ public final class LeaderJobs {
 
 	public void end(Job job, Caller caller) {
 		this.gate.get().end(job.name());
+		this.unfinished.remove(job);
 		FirstRun firstRun = (!caller.isDirect() && job.isCatchingUp()) ? job.firstRun() : null;
 		if (firstRun != null && firstRun.scheduled()) {
 			// Behind the regular calls that became due meanwhile, which are skipped
@@ -199,6 +267,14 @@ public final class LeaderJobs {
 	 */
 	void catchUp() {
 		this.nodeDowns.values().forEach(NodeDownCalls::deliverSoon);
+		for (Job job : this.tasks.jobs()) {
+			if (isSettled(job)) {
+				this.tasks.take(job);
+			}
+			else if (this.gate.get().mayBegin(job.name()) && this.tasks.submit(job)) {
+				this.executor.accept(new FirstRun(true, "", true), () -> repeatTasks(job));
+			}
+		}
 		Map<Job, SkippedCall> calls;
 		synchronized (this.owed) {
 			calls = new LinkedHashMap<>(this.owed);
@@ -235,6 +311,16 @@ public final class LeaderJobs {
 			job.beginCatchingUp();
 		}
 		call.repeat().run();
+		if (!job.isCatchingUp() && !isOwed(job) && !job.isAsync()) {
+			// An outer advice has failed or skipped the call
+			this.unfinished.remove(job);
+		}
+	}
+
+	private boolean isOwed(Job job) {
+		synchronized (this.owed) {
+			return this.owed.containsKey(job);
+		}
 	}
 
 	/**
@@ -243,6 +329,11 @@ public final class LeaderJobs {
 	void forget(Object bean) {
 
 		synchronized (this.owed) {
+			this.owed.forEach((job, call) -> {
+				if (call.bean() == bean) {
+					this.unfinished.remove(job);
+				}
+			});
 			this.owed.values().removeIf((call) -> call.bean() == bean);
 		}
 	}

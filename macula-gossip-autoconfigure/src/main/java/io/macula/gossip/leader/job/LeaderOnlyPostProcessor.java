@@ -3,7 +3,6 @@ package io.macula.gossip.leader.job;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,25 +10,18 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
-import io.macula.gossip.GossipEvent;
-import io.macula.gossip.GossipListener;
 import io.macula.gossip.Internal;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.reactive.ReactiveMethod;
-import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.MethodAnnotations;
 import io.macula.gossip.support.Standalone;
-import io.macula.gossip.support.WarningSource;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.Advisor;
@@ -44,7 +36,6 @@ import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.DisposableBean;
-import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.context.ApplicationListener;
@@ -63,9 +54,7 @@ import org.springframework.util.ReflectionUtils;
 @Internal
 public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
 		implements DestructionAwareBeanPostProcessor, SmartInitializingSingleton,
-		ApplicationListener<LeadershipGrantedEvent>, DisposableBean, WarningSource {
-
-	private static final Log logger = LogFactory.getLog(Leadership.class);
+		ApplicationListener<LeadershipGrantedEvent>, DisposableBean {
 
 	private static final Pointcut POINTCUT = new AnnotationMatchingPointcut(null, LeaderOnly.class, true);
 
@@ -81,8 +70,6 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 
 	/** The jobs that were found before the leadership could be looked up. */
 	private final Queue<DeclaredJob> found = new ConcurrentLinkedQueue<>();
-
-	private final Set<String> warnings = new ConcurrentSkipListSet<>();
 
 	/** Whether Spring has passed a bean to this post-processor. */
 	private final AtomicBoolean registered = new AtomicBoolean();
@@ -145,11 +132,6 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	}
 
 	@Override
-	public List<String> warnings(GossipClusterService cluster) {
-		return List.copyOf(this.warnings);
-	}
-
-	@Override
 	public void onApplicationEvent(LeadershipGrantedEvent event) {
 		JobCalls calls = this.calls;
 		if (calls != null) {
@@ -177,6 +159,17 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	 */
 	public RunningJobs runningJobs() {
 		return this.running;
+	}
+
+	/**
+	 * Wait until the first election and the start-up tasks that this instance owes have
+	 * ended.
+	 */
+	public void awaitStartUpTasks() {
+		JobCalls calls = this.calls;
+		if (calls != null) {
+			calls.awaitStartUpTasks();
+		}
 	}
 
 	@Override
@@ -207,18 +200,15 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String name) {
 		if (this.registered.compareAndSet(false, true)) {
-			Advisory.check("the beans that were created early", this::warnAboutEarlyBeans);
+			checkEarlyBeans();
 		}
 		return bean;
 	}
 
-	private void warnAboutEarlyBeans() {
+	private void checkEarlyBeans() {
 		if (!Standalone.isRequested(this.context.getEnvironment()) && BeanFactoryUtils
 			.beanNamesForTypeIncludingAncestors(this.context, GossipClusterService.class, true, false).length > 0) {
-			EarlyBeans.warnings(this.context.getBeanFactory(), this::isEligible)
-				.stream()
-				.filter(this.warnings::add)
-				.forEach(logger::warn);
+			EarlyBeans.check(this.context.getBeanFactory(), this::isEligible);
 		}
 	}
 
@@ -237,12 +227,8 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 				Job job = jobs.computeIfAbsent(specific,
 						(key) -> new Job(beanName, key, this.context.getBeanFactory()));
 				if (!standalone) {
-					Advisory.check("the callers of " + job.name(), () -> {
-						warnIfBypassed(type, method);
-						RoutedMethods.warningFor(job.name(), specific)
-							.filter(this.warnings::add)
-							.ifPresent(logger::warn);
-					});
+					BypassedMethods.check(type, method);
+					RoutedMethods.check(job.name(), specific);
 				}
 				// A meter that exists from the start shows a job that never succeeds
 				this.statistics.of(job);
@@ -303,36 +289,6 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 		}
 		return new GossipConfigurationException("leader.enabled", problem + "leadership is disabled.",
 				"Set macula.gossip.leader.enabled=true to elect a leader, or macula.gossip.standalone=true to run the method without a cluster, as in tests.");
-	}
-
-	private static void warnIfBypassed(Class<?> type, Method method) {
-		String name = ClassUtils.getQualifiedMethodName(method, type);
-		if (isLifecycleCallback(type, method)) {
-			logger.warn(
-					"@LeaderOnly has no effect on the lifecycle callback %s, which runs on every instance. For a start-up task, use @EventListener(ApplicationReadyEvent.class) instead."
-						.formatted(name));
-		}
-		if (isCalledByOnEvent(type, method)) {
-			logger.warn(
-					"@LeaderOnly has no effect on %s, because GossipListener.onEvent calls it without the proxy. Use an @EventListener method instead."
-						.formatted(name));
-		}
-	}
-
-	private static boolean isCalledByOnEvent(Class<?> type, Method method) {
-		return GossipListener.class.isAssignableFrom(type)
-				&& Set.of("onNodeDiscovered", "onNodeUp", "onNodeDown", "onNodeMetadata").contains(method.getName())
-				&& ClassUtils.getMethod(type, "onEvent", GossipEvent.class).getDeclaringClass() == GossipListener.class;
-	}
-
-	/**
-	 * Spring calls these on the bean itself, and not through its proxy.
-	 */
-	private static boolean isLifecycleCallback(Class<?> type, Method method) {
-		return AnnotatedElementUtils.isAnnotated(method, "jakarta.annotation.PostConstruct")
-				|| AnnotatedElementUtils.isAnnotated(method, "jakarta.annotation.PreDestroy")
-				|| (InitializingBean.class.isAssignableFrom(type) && method.getName().equals("afterPropertiesSet"))
-				|| (DisposableBean.class.isAssignableFrom(type) && method.getName().equals("destroy"));
 	}
 
 }

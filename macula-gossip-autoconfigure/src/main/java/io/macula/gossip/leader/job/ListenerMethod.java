@@ -32,11 +32,13 @@ record ListenerMethod(boolean impliesNodeDown, boolean async) {
 		if (listener == null && !implemented) {
 			return null;
 		}
-		return new ListenerMethod(
-				listener != null && ReactiveMethod.parameterCount(method) == 0
-						&& List.of(listener.classes()).contains(NodeDownEvent.class),
-				AnnotatedElementUtils.hasAnnotation(method, Async.class)
-						|| AnnotatedElementUtils.hasAnnotation(type, Async.class));
+		return new ListenerMethod(listener != null && ReactiveMethod.parameterCount(method) == 0
+				&& List.of(listener.classes()).contains(NodeDownEvent.class), isAsync(method));
+	}
+
+	static boolean isAsync(Method method) {
+		return AnnotatedElementUtils.hasAnnotation(method, Async.class)
+				|| AnnotatedElementUtils.hasAnnotation(method.getDeclaringClass(), Async.class);
 	}
 
 	/**
@@ -44,10 +46,9 @@ record ListenerMethod(boolean impliesNodeDown, boolean async) {
 	 */
 	@Nullable NodeDown departureIn(@Nullable Object[] arguments) {
 		if (arguments.length > 0 && arguments[0] instanceof NodeDownEvent event) {
-			return new NodeDown(event, () -> event.getSource() != null
-					&& event.getSource().getConnected().contains(event.getNode().name()));
+			return NodeDown.of(event);
 		}
-		return this.impliesNodeDown ? new NodeDown(null, () -> false) : null;
+		return this.impliesNodeDown ? new NodeDown(null, () -> false, () -> true) : null;
 	}
 
 }

@@ -2,6 +2,7 @@ package io.macula.gossip.leader.job;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -50,6 +51,7 @@ final class NodeDownCalls {
 	 * @param run calls the listener, and must then end the job, which this class begins
 	 */
 	void hold(String job, NodeDown down, Runnable run) {
+		// This also sends the calls that the check of a silent node has queued
 		CompletableFuture<Boolean> otherLeader = this.gate.get().awaitOtherLeader();
 		if (otherLeader == null) {
 			return;
@@ -62,7 +64,7 @@ final class NodeDownCalls {
 		}
 		if (oldest != null && remove(oldest) && this.overflowed.compareAndSet(false, true)) {
 			this.logger.warn(
-					"More than %d calls for a NodeDownEvent wait for a leader, so the oldest are dropped, starting with %s for %s. Look for lost nodes' work on a LeadershipGrantedEvent too."
+					"More than %d calls for a NodeDownEvent wait for a leader, so the oldest are dropped, starting with %s for %s. Let such work expire in the database too."
 						.formatted(MAX_HELD, oldest.job(), oldest.down().describe()));
 		}
 		otherLeader.thenAccept((sawIt) -> {
@@ -77,7 +79,7 @@ final class NodeDownCalls {
 	 * Make the calls that this instance may make now.
 	 */
 	void deliverSoon() {
-		Held first = first();
+		Held first = next();
 		if (first == null || !this.gate.get().mayBegin(first.job())) {
 			return;
 		}
@@ -92,7 +94,7 @@ final class NodeDownCalls {
 
 	private void deliver() {
 		try {
-			for (Held call = first(); call != null; call = first()) {
+			for (Held call = next(); call != null; call = next()) {
 				if (call.down().upAgain().getAsBoolean()) {
 					if (remove(call)) {
 						reportIfRestarted(call);
@@ -131,7 +133,7 @@ final class NodeDownCalls {
 			reportIfRestarted(call);
 			return;
 		}
-		String message = "The call of %s for %s may have run on no instance. Look for lost nodes' work on a LeadershipGrantedEvent too."
+		String message = "The call of %s for %s may have run on no instance. Let such work expire in the database too."
 			.formatted(call.job(), call.down().describe());
 		log(message, warn);
 	}
@@ -159,6 +161,21 @@ final class NodeDownCalls {
 
 	private synchronized @Nullable Held first() {
 		return this.held.peek();
+	}
+
+	/**
+	 * Return the first call that can be made or dropped. One for a silent node can wait
+	 * for long, and must not hold up those for a stop or a crash.
+	 */
+	private @Nullable Held next() {
+		List<Held> calls;
+		synchronized (this) {
+			calls = List.copyOf(this.held);
+		}
+		return calls.stream()
+			.filter((call) -> call.down().certain().getAsBoolean() || call.down().upAgain().getAsBoolean())
+			.findFirst()
+			.orElse(null);
 	}
 
 	private synchronized boolean remove(Held call) {

@@ -2,8 +2,8 @@ package io.macula.gossip.leader.job;
 
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.Optional;
 
+import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipHandler;
 import io.macula.gossip.leader.LeaderOnly;
 
@@ -11,9 +11,9 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 
 /**
- * Provides the start-up warning for {@link LeaderOnly} on a broker's listener, a request
- * mapping or a {@link GossipHandler}. A message or request may reach only one instance.
- * If that is a follower, it skips the call, and the leader never gets it.
+ * Refuses {@link LeaderOnly} on a broker's listener, a request mapping or a
+ * {@link GossipHandler}. A message or request may reach only one instance. If that is a
+ * follower, it skips the call, and the leader never gets it.
  */
 final class RoutedMethods {
 
@@ -27,21 +27,20 @@ final class RoutedMethods {
 	private RoutedMethods() {
 	}
 
-	static Optional<String> warningFor(String job, Method method) {
+	static void check(String job, Method method) {
 		MergedAnnotations annotations = MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
 		if (annotations.isPresent(MESSAGE_MAPPING) || implementsMessageListener(method)) {
-			return warning(job, "consumes its messages and drops them",
-					"For a queue, start and stop the listener's container on the leadership events. If every instance gets each message, test Leadership.isLeader() in the method.");
+			throw refusal(job, "consumes its messages and drops them",
+					"For a queue, start and stop the listener's container on the leadership events, as in the manual's recipe (docs/leader.md). If every instance gets each message, test Leadership.isLeader() in the method.");
 		}
 		if (REQUEST_MAPPINGS.stream().anyMatch(annotations::isPresent)) {
-			return warning(job, "answers its requests as successful without running it",
+			throw refusal(job, "answers its requests as successful without running it",
 					"If only the leader may serve them, test Leadership.isLeader() in the method and return an error.");
 		}
 		if (annotations.isPresent(GossipHandler.class)) {
-			return warning(job, "accepts its messages and drops them",
+			throw refusal(job, "accepts its messages and drops them",
 					"Send them to Leadership.getLeader(), or test Leadership.isLeader() in the method.");
 		}
-		return Optional.empty();
 	}
 
 	private static boolean implementsMessageListener(Method method) {
@@ -51,10 +50,10 @@ final class RoutedMethods {
 					.anyMatch((type) -> type.getName().matches("(jakarta|org\\.springframework)\\..*MessageListener"));
 	}
 
-	private static Optional<String> warning(String job, String loss, String fix) {
-		return Optional
-			.of("The method %s is @LeaderOnly, so a follower %s. Remove the annotation, and move any @Scheduled to a @LeaderOnly method of its own. %s"
-				.formatted(job, loss, fix));
+	private static GossipConfigurationException refusal(String job, String loss, String fix) {
+		return new GossipConfigurationException("leader.enabled",
+				"The method %s is @LeaderOnly, so a follower %s.".formatted(job, loss),
+				"Remove the annotation, and move any @Scheduled to a @LeaderOnly method of its own. " + fix);
 	}
 
 }

@@ -28,7 +28,7 @@ final class SchedulerZones {
 	/** By job name, because a scoped bean declares its jobs many times. */
 	private final Map<String, Runnable> waiting = new LinkedHashMap<>();
 
-	private boolean chosen;
+	private volatile boolean chosen;
 
 	/**
 	 * Create an instance.
@@ -39,9 +39,13 @@ final class SchedulerZones {
 	}
 
 	/**
-	 * Pass on a job with its schedulers' zones, now or once they are known.
+	 * Pass on a job with its schedulers' zones. If those are not known yet, pass it on as
+	 * it is now, and again later.
 	 */
 	void apply(DeclaredJob job, Consumer<DeclaredJob> declare) {
+		if (!this.chosen) {
+			declare.accept(job);
+		}
 		Runnable apply = () -> declare.accept(new DeclaredJob(job.name(), job.startUpTask(),
 				job.schedules().stream().map(this::inSchedulersZone).toList()));
 		synchronized (this) {

@@ -11,6 +11,12 @@ const rows = new Map();
 
 let clusters = [];
 
+// When the data arrived, by the browser's clock
+let receivedAt;
+
+// The name or address that Explain follows
+let asked;
+
 function element(tag, ...children) {
 	const created = document.createElement(tag);
 	created.append(...children);
@@ -59,24 +65,32 @@ function matches(...texts) {
 	return byId('filter').value.toLowerCase().split(/\s+/).every((word) => text.includes(word));
 }
 
+function entries(metadata) {
+	return Object.entries(metadata ?? {}).map(([key, value]) => `${key}=${value}`);
+}
+
 function createRow(node) {
 	const details = element('details', element('summary', node), element('dl'));
-	const row = element('tr', element('th'), element('td', details, Object.assign(element('div'), { className: 'quiet pod' })), ...Array.from({ length: 6 }, () => element('td')));
+	const row = element('tr', element('th'), element('td', details, Object.assign(element('div'), { className: 'quiet pod' })), ...Array.from({ length: 7 }, () => element('td')));
 	row.cells[0].scope = 'row';
+	document.querySelectorAll('thead th').forEach((title, index) => {
+		row.cells[index].dataset.label = title.textContent;
+	});
 	row.dataset.node = node;
 	return row;
 }
 
 function updateRow(row, instance, self) {
-	const [application, node, state, version, zone, leader, uptime, link] = row.cells;
+	const [application, node, state, version, starter, zone, leader, uptime, link] = row.cells;
 	row.dataset.state = instance.state;
 	row.classList.toggle('self', instance.node === self);
 	row.hidden = !matches(instance.application, instance.node, instance.state, instance.version, instance.address,
-		instance.link, instance.leader ? 'leader' : '', ...Object.values(instance.metadata ?? {}));
+		instance.starter, instance.link, instance.leader ? 'leader' : '', ...entries(instance.metadata));
 	setText(application, instance.application || '(no name)');
 	setText(node.querySelector('.pod'), instance.metadata?.pod ? `pod ${instance.metadata.pod}` : '');
 	setText(state, instance.state);
 	setText(version, instance.version ?? '');
+	setText(starter, instance.starter ?? '');
 	setText(zone, instance.metadata?.zone ?? '');
 	setText(leader, instance.leader ? '★ leader' : '');
 	setText(link, instance.link ?? '');
@@ -112,24 +126,29 @@ function renderInstances(cluster) {
 		+ `${count(instances.length, 'node')}, ${ready} ready, in ${count(applications.size, 'application')}`);
 }
 
+/**
+ * List the nodes that match the filter, and return a sentence on the others.
+ */
 function showAbsent(target, nodes, now) {
-	const shown = nodes.filter(({ node, pod, why }) => matches(node, pod, why))
-		.map((each) => ({ ...each, why: withAges(each.why, now) }));
+	const shown = nodes.filter(({ node, application, metadata, why }) => matches(node, application, why, ...entries(metadata)))
+		.map(({ node, metadata, why }) => ({ node, pod: metadata?.pod, why: withAges(why, now) }));
 	show(target, shown, ({ node, pod, why }) => {
 		const item = element('li', element('b', node), pod ? ` (pod ${pod}) ` : ' ', why);
 		item.dataset.node = node;
 		return item;
 	});
+	return shown.length < nodes.length ? `The filter hides ${nodes.length - shown.length}. ` : '';
 }
 
 function renderMissing(cluster) {
 	const missing = [...cluster.missing ?? [], ...cluster.refused ?? []];
-	showAbsent(byId('missing'), missing, cluster.now);
-	showAbsent(byId('left'), cluster.left ?? [], cluster.now);
+	const hidden = showAbsent(byId('missing'), missing, cluster.now);
+	setText(byId('left-summary'), showAbsent(byId('left'), cluster.left ?? [], cluster.now));
 	byId('left-section').hidden = !cluster.left?.length;
 	const more = (cluster.missingCount ?? 0) - (cluster.missing?.length ?? 0);
-	setText(byId('missing-summary'), more > 0 ? `${more} more are not listed.`
-		: missing.length ? '' : 'No node is missing.');
+	setText(byId('missing-summary'), hidden + (more > 0 ? `${more} more are not listed.`
+		: missing.length ? '' : 'No node is missing.'));
+	setText(byId('look-back'), `Crashes and stops are listed for ${duration(cluster.lookBack)}, if this node has seen them.`);
 }
 
 function render() {
@@ -150,7 +169,8 @@ async function request(path) {
 	const response = await fetch(new URL(path, import.meta.url),
 		{ headers: { Accept: 'application/json' }, cache: 'no-store', signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
 	if (!response.ok || response.redirected) {
-		throw Object.assign(new Error(), { denied: response.redirected || [401, 403].includes(response.status) });
+		throw Object.assign(new Error(),
+			{ status: response.status, denied: response.redirected || [401, 403].includes(response.status) });
 	}
 	return response.json();
 }
@@ -161,29 +181,55 @@ function setStatus(state, text) {
 	setText(byId('status'), text);
 }
 
+function describeFailure(error) {
+	return error.denied ? 'Access was denied. Reload the page to sign in.' : 'This node is not responding.';
+}
+
+async function explain() {
+	const question = asked;
+	if (question) {
+		const path = [byId('cluster').value, question.node].map(encodeURIComponent).join('/');
+		const answer = await request(path).then(
+			(sentences) => withAges(sentences.join(' '), clusters[0].now + Date.now() - receivedAt),
+			(error) => [400, 404].includes(error.status) ? 'Enter a node name of the form name@host, or an IP address.'
+				: describeFailure(error));
+		if (question === asked) {
+			setText(byId('why'), `${question.node}: ${answer}`);
+		}
+	}
+}
+
 async function refresh() {
 	if (!document.hidden) {
 		try {
 			clusters = (await request('data')).clusters ?? [];
+			receivedAt = Date.now();
 			render();
 			setStatus('live', 'Live');
+			await explain();
 		}
 		catch (error) {
-			setStatus('away', error.denied ? 'Access was denied. Reload the page to sign in.'
-				: 'This node is not responding. Retrying …');
+			const age = receivedAt ? ` The data is ${duration(Date.now() - receivedAt)} old.` : '';
+			setStatus('away', describeFailure(error) + age + (error.denied ? '' : ' Retrying …'));
+			if (asked) {
+				setText(byId('why'), `${asked.node}: ${describeFailure(error)}`);
+			}
 		}
 	}
 	setTimeout(refresh, REFRESH_MILLIS);
 }
 
-async function explain(event) {
-	event.preventDefault();
-	const path = [byId('cluster').value, byId('ask-name').value.trim()].map(encodeURIComponent).join('/');
-	setText(byId('why'), await request(path).then((sentences) => withAges(sentences.join(' '), clusters[0].now),
-		() => 'No explanation is available. A node name has the form name@host.'));
-}
-
 byId('filter').addEventListener('input', render);
-byId('cluster').addEventListener('change', render);
-byId('ask').addEventListener('submit', explain);
+byId('cluster').addEventListener('change', () => {
+	asked = undefined;
+	setText(byId('why'), '');
+	render();
+});
+byId('ask').addEventListener('submit', async (event) => {
+	event.preventDefault();
+	asked = { node: byId('ask-name').value.trim() };
+	await explain();
+	// A screen reader gets the answer once, and not each change of its ages
+	setText(byId('why-announced'), byId('why').textContent);
+});
 refresh();

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class CronRunsTests {
 
 	private static final CronSchedule EVERY_TEN_SECONDS = new CronSchedule("job",
-			CronExpression.parse("*/10 * * * * *"), ZoneOffset.UTC);
+			CronExpression.parse("*/10 * * * * *"), ZoneOffset.UTC, "");
 
 	private final CronRuns leader = startedAt(1_000);
 
@@ -61,6 +61,19 @@ class CronRunsTests {
 		this.follower.takeOver("job", 11_000);
 		assertThat(this.follower.triggered("job", 12_000)).isTrue();
 		assertThat(this.follower.triggered("job", 20_000)).isFalse();
+	}
+
+	@Test
+	void reportThatArrivesBeforeTheSchedulerIsChosenShouldCount() {
+		this.leader.running("job", 10_001);
+		CronRuns newcomer = new CronRuns();
+		newcomer.declare(
+				new DeclaredJob("job", false,
+						List.of(new CronSchedule("job", EVERY_TEN_SECONDS.expression(), ZoneOffset.ofHours(2), ""))),
+				25_000);
+		newcomer.merge(this.leader.report());
+		newcomer.declare(new DeclaredJob("job", false, List.of(EVERY_TEN_SECONDS)), 26_000);
+		assertThat(newcomer.report()).isEqualTo(this.leader.report());
 	}
 
 	private static CronRuns startedAt(long time) {

@@ -149,11 +149,11 @@ class ElectionLoopTests {
 	/**
 	 * An instance logs a warning if it stops before a leader has run its start-up task.
 	 * If the application had become ready, the warning suggests
-	 * {@code spring.main.keep-alive=true}. Otherwise it says that the application has
-	 * never been ready.
+	 * {@code SpringApplication.exit}. Otherwise it says that the application has never
+	 * been ready.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "true,keep-alive,never been ready", "false,never been ready,keep-alive" })
+	@CsvSource({ "true,SpringApplication.exit,never been ready", "false,never been ready,SpringApplication.exit" })
 	void whenAStartUpTaskNeverRanShouldWarnWithAdviceThatDependsOnReadiness(boolean wasReady, String advice,
 			String other) {
 		start(1);
@@ -230,7 +230,7 @@ class ElectionLoopTests {
 
 	private Claim claim(long ticket, boolean leading, NodeName candidate) {
 		return new Claim(++this.version, ticket, false, leading, new Vote(candidate, leading, 3, true, ""),
-				JobReport.NONE);
+				JobReport.EMPTY);
 	}
 
 	private NodeName vote() {

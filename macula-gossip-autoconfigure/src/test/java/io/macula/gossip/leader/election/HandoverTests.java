@@ -2,7 +2,6 @@ package io.macula.gossip.leader.election;
 
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import io.macula.gossip.NodeName;
@@ -10,8 +9,6 @@ import io.macula.gossip.testing.HandoverLog;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.impl.NoOpLog;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.then;
@@ -21,23 +18,22 @@ class HandoverTests {
 
 	private static final NodeName SUCCESSOR = NodeName.of("b@host");
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void leaderShouldKeepLeadingUntilItsJobEndsOnlyIfTheSuccessorRunsAnOlderRelease(boolean reportsJobs) {
+	@Test
+	void leaderShouldReleaseTheLeadAtOnceButStayUntilItsJobEnds() {
 		JobState jobs = new JobState();
 		Election election = new Election(NodeName.of("a@host"), "",
 				new ElectionSettings(true, 1, Duration.ZERO, Duration.ofHours(1), Duration.ofHours(1)), jobs,
 				new ElectionLog(new NoOpLog()), 0);
 		election.step(Map.of(), true, false, false, 0);
 		election.step(Map.of(SUCCESSOR, "link"), true, false, false, 0);
-		election.received(SUCCESSOR, new Claim(1, 0, false, false, null,
-				reportsJobs ? new JobReport(Set.of(), Set.of(), null) : JobReport.NONE));
+		election.received(SUCCESSOR,
+				new Claim(1, 0, false, false, new Vote(null, false, 1, true, ""), JobReport.EMPTY));
 		jobs.begin("export");
 		election.dropTicket();
 		Handover handover = new Handover(election, 0, CompletableFuture.completedFuture(true));
 		Candidate.Listeners events = mock();
 		assertThat(handover.tryEnd(events, jobs, new NoOpLog(), 1)).isFalse();
-		assertThat(election.claim().leading()).isEqualTo(!reportsJobs);
+		assertThat(election.claim().leading()).isFalse();
 		jobs.end("export");
 		assertThat(handover.tryEnd(events, jobs, new NoOpLog(), 2)).isTrue();
 		assertThat(election.claim().leading()).isFalse();

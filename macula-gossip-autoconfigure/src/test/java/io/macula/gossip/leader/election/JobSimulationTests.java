@@ -143,7 +143,7 @@ class JobSimulationTests {
 
 	@Test
 	void followerShouldWarnAfterTenMinutesIfTheLeaderLacksOneOfItsJobs() {
-		SimulatedInstance old = start();
+		SimulatedInstance old = start(CRON.renamed());
 		SimulatedElection.Node added = start(CRON).node;
 		this.application.run(19_000);
 		assertThat(added.candidate.warnings()).isEmpty();
@@ -157,6 +157,26 @@ class JobSimulationTests {
 		this.application.runUntil(added::isLeader);
 		assertThat(added.log).containsExactly("INFO " + message, "WARN " + message);
 		assertThat(added.candidate.warnings()).isEmpty();
+	}
+
+	@Test
+	void leadShouldMoveOnceToTheCandidateThatHasAllJobsAndMore() {
+		List<SimulatedInstance> web = List.of(start(TASK), start(TASK), start(TASK));
+		SimulatedInstance worker = start(TASK, CRON);
+		this.application.run(15_000);
+		assertThat(web.get(0).node.isLeader()).isTrue();
+		this.application.run(120_000);
+		assertThat(worker.node.isLeader()).isTrue();
+		assertThat(web).extracting((instance) -> instance.node.timesGranted).containsExactly(1, 0, 0);
+	}
+
+	@Test
+	void candidateThatIsNotReadyShouldNotMakeTheLeaderYield() {
+		SimulatedInstance web = start(TASK);
+		start(TASK, CRON).node.toggleReadiness();
+		this.application.run(120_000);
+		assertThat(web.node.isLeader()).isTrue();
+		assertThat(web.node.timesGranted).isOne();
 	}
 
 	@Test

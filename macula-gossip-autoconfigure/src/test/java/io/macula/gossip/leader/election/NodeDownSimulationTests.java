@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import io.macula.gossip.NodeDownEvent;
@@ -12,6 +13,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.leader.LeaderOnly;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,6 +53,57 @@ class NodeDownSimulationTests {
 			assertThat(all).as("no instance logged an INFO or WARN message (random seed %d)", seed)
 				.flatMap((instance) -> instance.node.log)
 				.isEmpty();
+		}
+	}
+
+	@Test
+	@Timeout(value = 2, unit = TimeUnit.HOURS)
+	void minorityThatIsCutOffShouldReleaseNobodyAndBeReleasedOnce() {
+		for (int seed = 0; seed < Integer.getInteger("gossip.test.seeds", 150); seed++) {
+			Random random = new Random(new SplittableRandom(seed).nextLong());
+			int size = SimulatedElection.size(random);
+			List<SimulatedInstance> all = new ArrayList<>(start(random, random.nextBoolean() ? 1 : size / 2 + 1, size));
+			Collections.shuffle(all, random);
+			List<SimulatedInstance> minority = all.subList(0, 1 + random.nextInt((size - 1) / 2));
+			List<SimulatedInstance> majority = all.subList(minority.size(), size);
+			// The links do not go silent at the same moment
+			for (SimulatedInstance other : majority) {
+				minority.forEach((instance) -> this.application.cluster.cut(instance.node, other.node));
+				this.application.run(100);
+			}
+			this.application.run(15_000);
+			assertThat(minority).as("seed %d", seed)
+				.allSatisfy((instance) -> assertThat(instance.node.candidate.warnings())
+					.anyMatch((warning) -> warning.contains("cut off")));
+			this.application.cluster.heal();
+			this.application.run(12_000);
+			assertThat(minority).as("seed %d", seed).flatMap((instance) -> instance.released).isEmpty();
+			assertThat(majority).as("seed %d", seed)
+				.flatMap((instance) -> instance.released)
+				.containsExactlyInAnyOrderElementsOf(
+						minority.stream().map((instance) -> instance.node.name()).toList());
+		}
+	}
+
+	@Test
+	void survivorShouldReleaseTheSilentNodesOnceANewInstanceMakesHalf() {
+		List<SimulatedInstance> all = start(new Random(0), 1, 3);
+		all.get(0).node.side = 1;
+		this.application.run(30_000);
+		assertThat(all.get(0).released).isEmpty();
+		this.application.start(List.of(), 1).node.side = 1;
+		this.application.run(12_000);
+		assertThat(all.get(0).released).containsExactlyInAnyOrder(all.get(1).node.name(), all.get(2).node.name());
+		assertThat(all.get(0).node.candidate.warnings()).isEmpty();
+	}
+
+	@Test
+	void lossesThatAreApartShouldEachBeReleased() {
+		List<SimulatedInstance> all = start(new Random(0), 1, 4);
+		for (int i = 0; i < 3; i++) {
+			all.get(i).node.side = i + 1;
+			this.application.run(12_000);
+			assertThat(all.get(i + 1).released).contains(all.get(i).node.name());
 		}
 	}
 

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.macula.gossip.GossipNode;
@@ -501,6 +502,11 @@ final class SimulatedElection {
 			// The real implementation blocks until a disconnected leader reconnects or is
 			// considered down. The simulation has no threads to block, so it queues the
 			// calls to node-down listeners instead.
+		}
+
+		@Override
+		public void awaitAnswers(BooleanSupplier done) {
+			// As above
 		}
 
 		@Override

@@ -49,7 +49,7 @@ record SimulatedJob(String name, String work, Kind kind, long period, long durat
 	DeclaredJob declaration() {
 		return new DeclaredJob(this.name, this.kind == Kind.START_UP,
 				(this.kind != Kind.CRON) ? List.of() : List.of(new CronSchedule(this.name,
-						CronExpression.parse("*/" + this.period / 1000 + " * * * * *"), ZoneOffset.UTC)));
+						CronExpression.parse("*/" + this.period / 1000 + " * * * * *"), ZoneOffset.UTC, null)));
 	}
 
 	enum Kind {

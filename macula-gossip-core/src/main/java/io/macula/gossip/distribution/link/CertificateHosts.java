@@ -14,6 +14,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 import io.macula.gossip.net.IpLiteral;
+import io.macula.gossip.support.LogText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,10 +43,12 @@ final class CertificateHosts {
 			Certificate certificate = session.getPeerCertificates()[0];
 			List<String> hosts = hosts((X509Certificate) certificate);
 			return (hosts.stream().anyMatch((each) -> matches(each, host))) ? null
-					: "the remote node's certificate is for %s, not for its host '%s'".formatted(hosts, host);
+					: "the remote node's certificate is for %s, not for its host '%s'"
+						.formatted(LogText.sanitize(hosts.toString()), host);
 		}
 		catch (SSLPeerUnverifiedException | CertificateParsingException ex) {
-			return "the remote node has no certificate for its host '%s': %s".formatted(host, ex.getMessage());
+			return "the remote node has no certificate for its host '%s': %s".formatted(host,
+					LogText.sanitize(ex.getMessage()));
 		}
 	}
 

@@ -491,6 +491,9 @@ public final class Link {
 	 * first, so only a failure of TLS itself is worth naming.
 	 */
 	private String describe(IOException failure) {
+		if (logger.isDebugEnabled()) {
+			logger.debug("The %s has failed".formatted(this), failure);
+		}
 		Throwable cause = failure;
 		while (cause instanceof SSLException && cause.getCause() instanceof IOException inner) {
 			cause = inner;

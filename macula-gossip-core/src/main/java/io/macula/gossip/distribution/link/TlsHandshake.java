@@ -3,6 +3,7 @@ package io.macula.gossip.distribution.link;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.List;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -36,7 +37,8 @@ final class TlsHandshake {
 		SSLParameters parameters = socket.getSSLParameters();
 		if (!List.of(parameters.getProtocols()).containsAll(tls.protocols())) {
 			// A server's default cipher suites are only those of its default protocols
-			parameters.setCipherSuites(clientCiphers);
+			String[] configured = client ? new String[0] : configuredServerCiphers(socket);
+			parameters.setCipherSuites((configured.length > 0) ? configured : clientCiphers);
 		}
 		if (!tls.protocols().isEmpty()) {
 			parameters.setProtocols(tls.protocols().toArray(String[]::new));
@@ -51,6 +53,16 @@ final class TlsHandshake {
 		socket.setSSLParameters(parameters);
 		socket.startHandshake();
 		return socket;
+	}
+
+	/**
+	 * Read {@code jdk.tls.server.cipherSuites} as the JDK does.
+	 */
+	private static String[] configuredServerCiphers(SSLSocket socket) {
+		return Stream.of(System.getProperty("jdk.tls.server.cipherSuites", "").replace("\"", "").split(","))
+			.map(String::strip)
+			.filter(List.of(socket.getSupportedCipherSuites())::contains)
+			.toArray(String[]::new);
 	}
 
 }

@@ -102,7 +102,8 @@ final class Admission {
 		}
 		catch (IOException ex) {
 			if (logger.isDebugEnabled()) {
-				logger.debug("No link with %s: %s".formatted(socket.getInetAddress(), LogText.messageOf(ex)));
+				logger.debug("No link with %s: %s".formatted(socket.getInetAddress(),
+						LogText.sanitize(LogText.messageOf(ex), 1000)));
 			}
 			QuietClose.close(socket);
 		}
@@ -187,8 +188,10 @@ final class Admission {
 	private @Nullable String rejectionReason(HandshakeNode peer, Connection connection)
 			throws IOException, InterruptedException {
 		LinkEncryption encryption = this.settings.encryption();
-		if (encryption.isRequired() && !connection.isEncrypted() && !(peer.encrypts() && encryption.isEnabled())) {
-			return encryption.refusal();
+		String refusal = (connection.isEncrypted() || (peer.encrypts() && encryption.isEnabled())) ? null
+				: encryption.refusalInClear(peer.sendsMetadata());
+		if (refusal != null) {
+			return refusal;
 		}
 		String rejectionReason = this.table.rejectionReason(peer.name());
 		if (rejectionReason == null && this.settings.open()) {

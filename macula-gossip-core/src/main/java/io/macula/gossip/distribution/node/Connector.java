@@ -126,10 +126,9 @@ final class Connector {
 			}
 			catch (SSLException ex) {
 				if (encrypted) {
-					throw new IOException(messagePrefix + "TLS handshake failed: " + LogText.messageOf(ex), ex);
+					throw new IOException(messagePrefix + "TLS handshake failed: " + describe(ex), ex);
 				}
-				throw new IOException(messagePrefix + "TLS handshake failed; " + BUNDLE + ": " + LogText.messageOf(ex),
-						ex);
+				throw new IOException(messagePrefix + "TLS handshake failed; " + BUNDLE + ": " + describe(ex), ex);
 			}
 		}
 		if (refusal != null) {
@@ -197,8 +196,14 @@ final class Connector {
 		String keys = (destination != null && destination.encrypts()) ? ""
 				: "The nodes have no algorithm or no key in common. Set the same macula.gossip.distribution.cookie. ";
 		return new HandshakeException(Reason.TLS_REFUSED,
-				"TLS handshake failed: %s. %s%s".formatted(LogText.messageOf(alert), keys, LinkEncryption.TLS_ADVICE),
-				alert);
+				"TLS handshake failed: %s. %s%s".formatted(describe(alert), keys, LinkEncryption.TLS_ADVICE), alert);
+	}
+
+	/**
+	 * A TLS error can quote the other node's certificate.
+	 */
+	private static String describe(Throwable failure) {
+		return LogText.sanitize(LogText.messageOf(failure), 1000);
 	}
 
 	private void attempt(Dial dial, HandshakeNode self, InetSocketAddress address, Deadline deadline, Cookie cookie,
@@ -268,10 +273,10 @@ final class Connector {
 		if (peer.encrypts() && encryption.isEnabled()) {
 			throw new HandshakeException(Reason.ENCRYPTION_POSSIBLE, "both nodes encrypt");
 		}
-		if (encryption.isRequired()) {
+		String refusal = encryption.refusalInClear(peer.sendsMetadata());
+		if (refusal != null) {
 			throw new HandshakeException(
-					(encryption.problem() != null) ? Reason.NOT_ALLOWED : Reason.ENCRYPTION_REQUIRED,
-					encryption.refusal());
+					(encryption.problem() != null) ? Reason.NOT_ALLOWED : Reason.ENCRYPTION_REQUIRED, refusal);
 		}
 	}
 

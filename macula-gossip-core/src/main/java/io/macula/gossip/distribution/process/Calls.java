@@ -125,26 +125,19 @@ public final class Calls {
 	 * <p>
 	 * Without a permit it sets no monitor on a JVM node, which refuses one beyond its
 	 * limit with {@code noproc}: the caller would take a live process for a missing one.
-	 * That node sends the exit signal all the same, since 0.7.6. With an older one the
-	 * call times out, and has the limit as its cause.
+	 * That node sends the exit signal all the same.
 	 * @see #call(Link, String, Term, Duration, ResponseReader)
 	 */
 	public <T extends @Nullable Object> CompletableFuture<T> callOwn(Link link, String name, Term request,
 			Duration timeout, ResponseReader<T> reader) {
-		String refusal = acquirePermits();
-		if (refusal == null) {
+		if (acquirePermits() == null) {
 			return callWithPermits(link, name, request, timeout, reader, true);
 		}
 		boolean beam = link.peer().supportsNamedMonitors() && !link.peer().sendsMetadata();
 		CompletableFuture<Term> arrived = send(link, name, this.identifiers.reference(), request, timeout, beam);
 		CompletableFuture<T> result = resultOf(arrived);
-		arrived.whenComplete((response, failure) -> {
-			Throwable reported = (!beam && failure instanceof CallException ex && ex.getReason() == Reason.TIMED_OUT)
-					? new CallException(Reason.TIMED_OUT, String.valueOf(ex.getMessage()),
-							exception(Reason.TOO_MANY, name, link.name(), refusal))
-					: failure;
-			this.callbacks.runOwn(() -> reader.complete(result, response, reported));
-		});
+		arrived.whenComplete(
+				(response, failure) -> this.callbacks.runOwn(() -> reader.complete(result, response, failure)));
 		return result;
 	}
 
@@ -357,6 +350,10 @@ public final class Calls {
 		if (call != null && call.link() == link && this.open.remove(reference, call)) {
 			if (reason.equals(NOPROC)) {
 				call.fail(Reason.NO_PROCESS, "no handler or process with that name is registered on the node");
+			}
+			else if (reason.equals(Delivery.NOT_TRUSTED)) {
+				call.fail(Reason.NO_PROCESS,
+						"its cluster is open, so it trusts no other machine. Set macula.gossip.secret on every node, or macula.gossip.trust-open-cluster=true there");
 			}
 			else if (reason.equals(Delivery.REQUEST_UNREADABLE)) {
 				call.fail(Reason.REQUEST_UNREADABLE, "the handler cannot read the request; see the remote node's log");

@@ -196,6 +196,10 @@ public final class ControlMessageHandler implements LinkReceiver {
 			return;
 		}
 		Mailbox mailbox = this.processes.mailbox(target);
+		if (mailbox != null && !mailbox.handler().accepts(link.name(), link.remote())) {
+			refuseUndecoded(link, target, control, Delivery.NOT_TRUSTED);
+			return;
+		}
 		long bytes = control.messageBytes();
 		// Worst case: each byte decodes to a separate value
 		long worstCaseBytes = (mailbox != null)

@@ -36,6 +36,11 @@ public final class Delivery {
 	static final AtomTerm HANDLER_FAILED = AtomTerm.of("handler_failed");
 
 	/**
+	 * The exit reason when the handler takes no messages from the caller's node.
+	 */
+	static final AtomTerm NOT_TRUSTED = AtomTerm.of("not_trusted");
+
+	/**
 	 * The exit reason when the handler has stopped, as for an orderly shutdown in OTP.
 	 */
 	private static final AtomTerm SHUTDOWN = AtomTerm.of("shutdown");

@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.LogThrottle;
+import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -62,7 +63,7 @@ final class HandlerFailures {
 	}
 
 	private static String truncate(String text) {
-		return (text.length() > MESSAGE_LENGTH) ? text.substring(0, MESSAGE_LENGTH) + "..." : text;
+		return LogText.sanitize(text, MESSAGE_LENGTH) + ((text.length() > MESSAGE_LENGTH) ? "..." : "");
 	}
 
 }

@@ -30,6 +30,9 @@ record DerivedIdentity(PrivateKey key, X509Certificate certificate) {
 
 	private static final String ALGORITHM = "Ed25519";
 
+	/** The JDK's own, because its TLS does not take the keys of others. */
+	private static final String PROVIDER = "SunEC";
+
 	private static final int INTEGER = 0x02;
 
 	private static final int BIT_STRING = 0x03;
@@ -53,7 +56,7 @@ record DerivedIdentity(PrivateKey key, X509Certificate certificate) {
 
 	static DerivedIdentity of(Cookie cookie) throws GeneralSecurityException {
 		byte[] seed = cookie.derive("macula-tls-key");
-		KeyPairGenerator generator = KeyPairGenerator.getInstance(ALGORITHM);
+		KeyPairGenerator generator = KeyPairGenerator.getInstance(ALGORITHM, PROVIDER);
 		// The JDK has no other way to compute the public key of a given private key
 		generator.initialize(NamedParameterSpec.ED25519, new SecureRandom() {
 
@@ -68,7 +71,7 @@ record DerivedIdentity(PrivateKey key, X509Certificate certificate) {
 			throw new InvalidKeyException(
 					"The provider %s did not use the given seed".formatted(generator.getProvider()));
 		}
-		return new DerivedIdentity(pair.getPrivate(), selfSigned(pair));
+		return new DerivedIdentity(pair.getPrivate(), new DerivedCertificate(selfSigned(pair), pair.getPublic()));
 	}
 
 	/**
@@ -82,11 +85,11 @@ record DerivedIdentity(PrivateKey key, X509Certificate certificate) {
 				der(GENERALIZED_TIME, ascii("99991231235959Z")));
 		byte[] signed = der(SEQUENCE, der(INTEGER, new byte[] { 1 }), algorithm, name, validity, name,
 				pair.getPublic().getEncoded());
-		Signature signature = Signature.getInstance(ALGORITHM);
+		Signature signature = Signature.getInstance(ALGORITHM, PROVIDER);
 		signature.initSign(pair.getPrivate());
 		signature.update(signed);
 		byte[] certificate = der(SEQUENCE, signed, algorithm, der(BIT_STRING, new byte[1], signature.sign()));
-		return (X509Certificate) CertificateFactory.getInstance("X.509")
+		return (X509Certificate) CertificateFactory.getInstance("X.509", "SUN")
 			.generateCertificate(new ByteArrayInputStream(certificate));
 	}
 

@@ -32,7 +32,7 @@ final class DerivedTls {
 		for (Cookie cookie : cookies) {
 			identities.put(DerivedIdentity.nameOf(cookie), DerivedIdentity.of(cookie));
 		}
-		SSLContext context = SSLContext.getInstance(PROTOCOL);
+		SSLContext context = SSLContext.getInstance(PROTOCOL, "SunJSSE");
 		context.init(new KeyManager[] { new DerivedKeyManager(identities) },
 				new TrustManager[] { new DerivedTrustManager(identities.values()) }, null);
 		this.sockets = context.getSocketFactory();

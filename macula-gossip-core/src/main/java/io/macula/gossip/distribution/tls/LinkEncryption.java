@@ -6,7 +6,6 @@ import java.security.GeneralSecurityException;
 import java.security.Provider;
 import java.security.Security;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 
 import javax.net.ssl.SSLException;
@@ -36,7 +35,7 @@ public final class LinkEncryption {
 	/**
 	 * Why a node is refused if encryption is required.
 	 */
-	public static final String REFUSAL = "it does not encrypt links, and macula.gossip.distribution.encryption is 'required' here. It is an Erlang or Elixir node or an earlier release, or has no key or has encryption off: upgrade it, or use 'preferred'";
+	public static final String REFUSAL = "it does not encrypt links, and macula.gossip.distribution.encryption is 'required' here. It is an Erlang or Elixir node, has no key or has encryption off: change that, or use 'preferred'";
 
 	/** Ends the description of a TLS handshake that one of two nodes refused. */
 	public static final String TLS_ADVICE = "Compare the security providers and jdk.tls.* settings of both JVMs, or set macula.gossip.distribution.ssl.bundle";
@@ -83,10 +82,15 @@ public final class LinkEncryption {
 	}
 
 	/**
-	 * Return why a link in clear is refused when encryption is required.
+	 * Return why a link in clear is refused, or {@code null} if it is not.
+	 * @param jvm whether the other node is a JVM node, which could encrypt
 	 */
-	public String refusal() {
-		return Objects.requireNonNullElse(this.problem, REFUSAL);
+	public @Nullable String refusalInClear(boolean jvm) {
+		String problem = this.problem;
+		if (problem != null) {
+			return (jvm || this.required) ? problem : null;
+		}
+		return this.required ? REFUSAL : null;
 	}
 
 	public boolean isRequired() {
@@ -146,9 +150,8 @@ public final class LinkEncryption {
 	}
 
 	private void report(Throwable failure) {
-		this.problem = "This JVM cannot encrypt links, so %s: a TLS handshake with itself failed (%s). Set macula.gossip.distribution.ssl.bundle, or macula.gossip.distribution.encryption=off to accept links in clear. With BouncyCastle as the first security provider, start the JVM with -Dorg.bouncycastle.emulate.oracle=true. A custom runtime image needs the module jdk.crypto.ec."
-			.formatted(this.required ? "this node links with no other, because encryption is 'required'"
-					: "they are in clear", failure);
+		this.problem = "This JVM cannot encrypt links, so this node links with no %s: a TLS handshake with itself failed (%s). Set macula.gossip.distribution.ssl.bundle, or macula.gossip.distribution.encryption=off to accept links in clear. A custom runtime image needs the module jdk.crypto.ec."
+			.formatted(this.required ? "other, because encryption is 'required'" : "JVM node", failure);
 		logger.warn(this.problem);
 	}
 

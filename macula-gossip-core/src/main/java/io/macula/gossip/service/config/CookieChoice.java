@@ -67,10 +67,7 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 			dialCookies.add(check("distribution.cookie", source, configured));
 		}
 		else {
-			String variable = VARIABLES.stream()
-				.filter((name) -> isSet(environment.apply(name)))
-				.findFirst()
-				.orElse(null);
+			String variable = variableIn(environment);
 			String value = (variable != null) ? environment.apply(variable) : null;
 			if (variable != null && value != null) {
 				source = "the environment variable " + variable;
@@ -105,6 +102,13 @@ public record CookieChoice(Cookies cookies, String source, boolean open, List<Ke
 				: Stream.concat(dialCookies.stream(), additional.stream());
 		return new CookieChoice(new Cookies(allDialCookies.distinct().map(Cookie::of).toList(), acceptedOnly), source,
 				open, keys);
+	}
+
+	/**
+	 * Return the name of the environment variable that provides the cookie, if any.
+	 */
+	static @Nullable String variableIn(UnaryOperator<@Nullable String> environment) {
+		return VARIABLES.stream().filter((name) -> isSet(environment.apply(name))).findFirst().orElse(null);
 	}
 
 	/**

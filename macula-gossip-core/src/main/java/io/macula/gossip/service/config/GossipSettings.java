@@ -6,23 +6,27 @@ import java.util.List;
 
 import io.macula.gossip.ConnectTo;
 import io.macula.gossip.LinkSettings;
+import io.macula.gossip.ListenOn;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.membership.MembershipSettings;
+import io.macula.gossip.net.ThisMachine;
+import io.macula.gossip.service.peers.FixedPeers;
+import io.macula.gossip.service.peers.PeerAddress;
 import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The validated values from a {@code GossipClusterBuilder}, beside its
  * {@link Collaborators} and {@link Callbacks}. The cookies are {@code null} if nodes do
- * not link.
+ * not link, and {@code trustOpenCluster} if the user has not chosen.
  */
 public record GossipSettings(String cluster, boolean autoStartup, @Nullable NodeName nodeName,
 		@Nullable String applicationName, @Nullable String environment, InetSocketAddress group, int ttl,
 		List<String> interfaces, boolean peerExchange, List<NodeName> erlangNodes, AdvertisedAddress advertised,
 		Protocol protocol, boolean authenticated, MembershipSettings membership, LinkSettings links,
-		@Nullable CookieChoice cookies, boolean ready, boolean trustOpenCluster, boolean phoenix,
+		@Nullable CookieChoice cookies, boolean ready, @Nullable Boolean trustOpenCluster, boolean phoenix,
 		Collaborators collaborators, Callbacks callbacks) {
 
 	/** The UDP port of a node that sets none. */
@@ -57,6 +61,43 @@ public record GossipSettings(String cluster, boolean autoStartup, @Nullable Node
 		}
 		return (this.cookies != null) ? this.cookies.open() || this.cookies.acceptsWellKnownCookie()
 				: !this.authenticated;
+	}
+
+	/**
+	 * Return whether nodes on other machines are trusted.
+	 */
+	public boolean trustsAll() {
+		return !open() || Boolean.TRUE.equals(this.trustOpenCluster);
+	}
+
+	/**
+	 * Return whether an untrusted machine can become a member. None reaches a test's
+	 * network.
+	 */
+	public boolean admitsUntrustedMachines() {
+		return !trustsAll() && transport().requiresChallenge();
+	}
+
+	/**
+	 * Return whether the settings keep this node on loopback.
+	 */
+	public boolean isConfinedToLoopback() {
+		return !this.interfaces.isEmpty() && this.interfaces.stream().allMatch(ThisMachine::isLoopback)
+				&& this.links.getListenOn() == ListenOn.CHOSEN && listsOnlyThisMachine();
+	}
+
+	/**
+	 * Return whether no peer or Erlang node can be on another machine. An application's
+	 * own peer source can return any host later.
+	 */
+	public boolean listsOnlyThisMachine() {
+		return this.erlangNodes.stream().map(NodeName::host).allMatch(ThisMachine::isHost)
+				&& this.callbacks.peerSources()
+					.stream()
+					.allMatch((source) -> source instanceof FixedPeers fixed && fixed.peers()
+						.stream()
+						.map((peer) -> PeerAddress.parse(peer, DEFAULT_PORT).host())
+						.allMatch(ThisMachine::isHost));
 	}
 
 	/**

@@ -2,6 +2,7 @@ package io.macula.gossip.service.config;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.AtomTerm;
@@ -14,6 +15,7 @@ import io.macula.gossip.etf.TermEncoder;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.membership.Readiness;
+import io.macula.gossip.support.LogText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +49,7 @@ public final class Metadata {
 	private static final AtomTerm TAG = AtomTerm.of("metadata");
 
 	/**
-	 * The last message of a node that stops normally. Older nodes ignore it.
+	 * The last message of a node that stops normally.
 	 */
 	public static final AtomTerm LEAVING = AtomTerm.of("leaving");
 
@@ -81,28 +83,46 @@ public final class Metadata {
 	}
 
 	/**
-	 * Decode a metadata message, or return {@code null} if it is malformed, describes a
-	 * node other than its sender or exceeds the limits.
+	 * Decode a metadata message.
+	 * @param sender the node that sent it
+	 * @param body the message
+	 * @param refused receives the reason if the metadata is malformed, describes another
+	 * node or exceeds a limit
+	 * @return the metadata, or {@code null} if it is refused or the message is of another
+	 * kind
 	 */
-	public static @Nullable PublishedMetadata read(NodeName sender, Term body) {
-		if (!(body instanceof TupleTerm tuple) || tuple.size() < 3 || tuple.size() > 4 || !TAG.equals(tuple.get(0))
-				|| !AtomTerm.of(sender.value()).equals(tuple.get(1)) || !(tuple.get(2) instanceof MapTerm map)
-				|| map.size() > MAX_ENTRIES + 1) {
+	public static @Nullable PublishedMetadata read(NodeName sender, Term body, Consumer<String> refused) {
+		if (!(body instanceof TupleTerm tuple) || tuple.size() == 0 || !TAG.equals(tuple.get(0))) {
 			return null;
+		}
+		try {
+			return read(sender, tuple);
+		}
+		catch (IllegalArgumentException ex) {
+			refused.accept(LogText.messageOf(ex));
+			return null;
+		}
+	}
+
+	private static PublishedMetadata read(NodeName sender, TupleTerm tuple) {
+		Readiness readiness = (tuple.size() == 4) ? readiness(tuple.get(3)) : Readiness.UNREPORTED;
+		if (tuple.size() < 3 || tuple.size() > 4 || !AtomTerm.of(sender.value()).equals(tuple.get(1))
+				|| !(tuple.get(2) instanceof MapTerm map) || readiness == null) {
+			throw new IllegalArgumentException("The message must have the form {metadata, node(), Map}");
+		}
+		if (map.size() > MAX_ENTRIES + 1) {
+			throw tooManyEntries(map.size());
 		}
 		Map<String, String> metadata = new LinkedHashMap<>();
 		for (Map.Entry<Term, Term> entry : map.entries()) {
-			String key = text(entry.getKey());
-			String value = text(entry.getValue());
-			if (key == null || value == null || key.length() > MAX_CHARACTERS || value.length() > MAX_CHARACTERS) {
-				return null;
-			}
+			String key = text(entry.getKey(), "");
+			String value = text(entry.getValue(), key);
+			checkLength(key, value);
 			metadata.put(key, value);
 		}
 		String application = metadata.remove(APPLICATION);
-		Readiness readiness = (tuple.size() == 4) ? readiness(tuple.get(3)) : Readiness.UNREPORTED;
-		return (metadata.size() <= MAX_ENTRIES && readiness != null)
-				? new PublishedMetadata(application, metadata, readiness) : null;
+		checked(metadata);
+		return new PublishedMetadata((application != null) ? application.strip() : null, metadata, readiness);
 	}
 
 	private static @Nullable Readiness readiness(Term term) {
@@ -113,24 +133,18 @@ public final class Metadata {
 	}
 
 	/**
-	 * Validate this node's metadata.
+	 * Validate a node's metadata.
 	 * @throws IllegalArgumentException if other nodes would reject it
 	 */
 	public static Map<String, String> checked(Map<String, String> metadata) {
 		if (metadata.size() > MAX_ENTRIES) {
-			throw new IllegalArgumentException(
-					"The metadata has " + metadata.size() + " entries; the limit is " + MAX_ENTRIES);
+			throw tooManyEntries(metadata.size());
 		}
 		if (metadata.containsKey(APPLICATION)) {
 			throw new IllegalArgumentException(
 					"The metadata key '" + APPLICATION + "' is reserved for the application name");
 		}
-		metadata.forEach((key, value) -> {
-			if (key.length() > MAX_CHARACTERS || value.length() > MAX_CHARACTERS) {
-				throw new IllegalArgumentException("The metadata entry '" + key.substring(0, Math.min(50, key.length()))
-						+ "' is too long; the limit is " + MAX_CHARACTERS + " characters");
-			}
-		});
+		metadata.forEach(Metadata::checkLength);
 		int bytes = TermEncoder.encode(Term.of(metadata)).length;
 		if (bytes > MAX_BYTES) {
 			throw new IllegalArgumentException(
@@ -139,9 +153,34 @@ public final class Metadata {
 		return Map.copyOf(metadata);
 	}
 
-	private static @Nullable String text(Term term) {
+	private static void checkLength(String key, String value) {
+		if (key.length() > MAX_CHARACTERS || value.length() > MAX_CHARACTERS) {
+			throw tooLong(key);
+		}
+	}
+
+	private static IllegalArgumentException tooManyEntries(int count) {
+		return new IllegalArgumentException("The metadata has " + count + " entries; the limit is " + MAX_ENTRIES);
+	}
+
+	private static IllegalArgumentException tooLong(String key) {
+		return new IllegalArgumentException(
+				describeEntry(key) + " is too long; the limit is " + MAX_CHARACTERS + " characters");
+	}
+
+	private static String describeEntry(String key) {
+		return key.isEmpty() ? "A metadata entry" : "The metadata entry '" + LogText.sanitize(key, 50) + "'";
+	}
+
+	private static String text(Term term, String key) {
 		if (term instanceof BinaryTerm binary) {
-			return (binary.length() <= MAX_CHARACTERS * MAX_BYTES_PER_CHARACTER) ? binary.utf8() : null;
+			if (binary.length() > MAX_CHARACTERS * MAX_BYTES_PER_CHARACTER) {
+				throw tooLong(key);
+			}
+			String text = binary.utf8();
+			if (text != null) {
+				return text;
+			}
 		}
 		if (term instanceof AtomTerm atom) {
 			return atom.name();
@@ -150,7 +189,11 @@ public final class Metadata {
 			return String.valueOf(number.value());
 		}
 		// Formatting a one-megabyte integer in decimal would take seconds
-		return (term instanceof IntegerTerm number && number.isLong()) ? String.valueOf(number.longValue()) : null;
+		if (term instanceof IntegerTerm number && number.isLong()) {
+			return String.valueOf(number.longValue());
+		}
+		throw new IllegalArgumentException(
+				describeEntry(key) + " must consist of UTF-8 binaries, atoms or numbers of at most 64 bits");
 	}
 
 }

@@ -2,13 +2,22 @@ package io.macula.gossip.service.diagnostics;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
 
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.membership.Member;
+import io.macula.gossip.membership.PublishedMetadata;
+import io.macula.gossip.support.DepartedNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +39,8 @@ public final class Departures {
 
 	private static final int MAX_REMEMBERED = 1024;
 
+	private static final int MAX_METADATA_CHARS = 2048;
+
 	/**
 	 * A node's last announcement may be read after its link has closed.
 	 */
@@ -39,20 +50,82 @@ public final class Departures {
 
 	private final Map<NodeName, Departure> departures = new LinkedHashMap<>();
 
+	/**
+	 * The linked nodes whose departure is no loss, unless they announce themselves.
+	 */
+	private final Set<NodeName> visitors = new HashSet<>();
+
+	private final Set<NodeDownEvent> visitorDepartures = Collections.newSetFromMap(new WeakHashMap<>());
+
 	public Departures(WallClock wallClock) {
 		this.wallClock = wallClock;
+	}
+
+	/**
+	 * Record a new link.
+	 * @param node the node
+	 * @param visitor whether it is a hidden BEAM node that nobody has listed, such as an
+	 * operator's shell
+	 */
+	public synchronized void linked(NodeName node, boolean visitor) {
+		// A visible BEAM node looks hidden to a hidden node that dials it again
+		Departure last = this.departures.get(node);
+		if (visitor && (last == null || last.visitor())) {
+			this.visitors.add(node);
+		}
+		else {
+			this.visitors.remove(node);
+		}
 	}
 
 	public synchronized void up(NodeName node) {
 		this.departures.remove(node);
 	}
 
-	public synchronized void down(Member member, NodeDownReason reason, boolean graceful, long now) {
+	public synchronized void down(Member member, GossipNode node, NodeDownReason reason, boolean graceful, long now) {
 		String cause = graceful ? LEFT : String.valueOf(member.downCause());
-		this.departures.put(member.name(), new Departure(reason, graceful, cause, now));
+		boolean visitor = this.visitors.remove(member.name()) && member.source() == null
+				&& member.published().equals(PublishedMetadata.NONE);
+		this.departures.put(member.name(),
+				new Departure(withoutLargeMetadata(node), reason, graceful, visitor, cause, now));
 		if (this.departures.size() > MAX_REMEMBERED) {
 			this.departures.remove(this.departures.keySet().iterator().next());
 		}
+	}
+
+	/**
+	 * Record the event that reports the last departure of its node.
+	 */
+	public synchronized void published(NodeDownEvent event) {
+		Departure departure = this.departures.get(event.getNode().name());
+		if (departure != null && departure.visitor()) {
+			this.visitorDepartures.add(event);
+		}
+	}
+
+	public synchronized List<DepartedNode> list() {
+		return this.departures.values()
+			.stream()
+			.map((departure) -> new DepartedNode(departure.node(), this.wallClock.toInstant(departure.at())))
+			.toList();
+	}
+
+	private static GossipNode withoutLargeMetadata(GossipNode node) {
+		int chars = node.metadata()
+			.entrySet()
+			.stream()
+			.mapToInt((entry) -> entry.getKey().length() + entry.getValue().length())
+			.sum();
+		return (chars <= MAX_METADATA_CHARS) ? node
+				: GossipNode.builder(node.name()).application(node.application()).address(node.address()).build();
+	}
+
+	/**
+	 * Return whether an event is about a hidden BEAM node that was not listed, and has
+	 * neither announced itself nor published metadata.
+	 */
+	public synchronized boolean wasVisitor(NodeDownEvent event) {
+		return this.visitorDepartures.contains(event);
 	}
 
 	/**
@@ -64,14 +137,14 @@ public final class Departures {
 	}
 
 	/**
-	 * Return whether a node went down after its leave message, and has not announced
-	 * itself since.
+	 * Return whether a node went down after its leave message or a visit, and has not
+	 * announced itself since.
 	 * @param node the node
 	 * @param member its entry in the table, if it still has one
 	 */
 	public boolean hasLeft(NodeName node, @Nullable Member member) {
 		Departure departure = find(node, member);
-		return departure != null && departure.graceful();
+		return departure != null && (departure.graceful() || departure.visitor());
 	}
 
 	/**
@@ -97,8 +170,12 @@ public final class Departures {
 		if (departure.graceful()) {
 			return "It was stopped normally at %s, and has not announced itself since.".formatted(at);
 		}
+		if (departure.visitor()) {
+			return "It is a hidden Erlang node that never announced itself, such as a remote shell. Its link ended at %s."
+				.formatted(at);
+		}
 		String causes = (departure.reason() == NodeDownReason.LINK_CLOSED)
-				? "1) its process crashed or was killed; 2) it is a BEAM node or an older release, which stop without a leave message"
+				? "1) its process crashed or was killed; 2) it is a BEAM node, which stops without a leave message"
 				: "1) its host or the network failed; 2) its process is paused, crashed or overloaded: see macula.gossip.failure-detection";
 		return "It went down at %s (%s), and has not announced itself since. Likely causes: %s.".formatted(at,
 				departure.cause(), causes);
@@ -111,7 +188,8 @@ public final class Departures {
 		return back ? null : departure;
 	}
 
-	private record Departure(NodeDownReason reason, boolean graceful, String cause, long at) {
+	private record Departure(GossipNode node, NodeDownReason reason, boolean graceful, boolean visitor, String cause,
+			long at) {
 	}
 
 }

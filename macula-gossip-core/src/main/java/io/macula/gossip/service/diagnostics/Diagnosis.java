@@ -210,7 +210,7 @@ public final class Diagnosis {
 			problems.add(fault + ".");
 		}
 		String unencrypted = this.settings.collaborators().encryption().problem();
-		if (unencrypted != null && this.settings.collaborators().encryption().isRequired()) {
+		if (unencrypted != null) {
 			problems.add(unencrypted);
 		}
 		return problems;

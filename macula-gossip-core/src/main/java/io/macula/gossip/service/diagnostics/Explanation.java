@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * There is one sentence for each thing to check, the most likely first.
  */
 public final class Explanation {
+
+	/** A sender that is still refused announces itself again within this time. */
+	private static final Duration CURRENT_REFUSAL = Duration.ofSeconds(15);
 
 	private final NodeName name;
 
@@ -55,6 +59,13 @@ public final class Explanation {
 	public static String describeSlowerInterval(Duration remoteInterval, Duration own) {
 		return "announces itself every %d ms and this node every %d ms, so it is given a longer timeout. Set the same macula.gossip.interval on both"
 			.formatted(remoteInterval.toMillis(), own.toMillis());
+	}
+
+	/**
+	 * Return whether a refusal is recent enough to say something about the present.
+	 */
+	public static boolean isCurrent(GossipRefusal refusal) {
+		return refusal.lastAt().plus(CURRENT_REFUSAL).isAfter(Instant.now());
 	}
 
 	private void explain(@Nullable NodeName self, @Nullable GossipNode node) {
@@ -113,6 +124,9 @@ public final class Explanation {
 							: "the network or a firewall drops multicast: set macula.gossip.peers",
 					describeGroup());
 		}
+		else {
+			add("It may also be that it is not running.");
+		}
 	}
 
 	private void addConflicts() {
@@ -134,7 +148,8 @@ public final class Explanation {
 	private boolean addRefusals(@Nullable InetAddress host) {
 		boolean refused = false;
 		for (GossipRefusal refusal : this.status.refusals()) {
-			if (refusal.reason() != AnnouncementResult.CONFLICT && (host == null || host.equals(refusal.source()))) {
+			if (refusal.reason() != AnnouncementResult.CONFLICT && isCurrent(refusal)
+					&& (host == null || host.equals(refusal.source()))) {
 				add("Datagrams from %s were refused %d times, last at %s: %s", refusal.source().getHostAddress(),
 						refusal.count(), refusal.lastAt(), refusal.explanation());
 				refused = true;

@@ -22,6 +22,7 @@ import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import io.macula.gossip.support.DeliveredEvent;
 import io.macula.gossip.support.ListenerWatch;
+import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -258,15 +259,16 @@ public final class EventDispatcher {
 
 	private void log(GossipEvent event, Throwable failure) {
 		if (event.getKind() == GossipEvent.Kind.DISCOVERED) {
-			this.warnings.defer(RateLimitedLog.Kind.LISTENER, () -> "A listener failed on " + event + ": " + failure);
+			this.warnings.defer(RateLimitedLog.Kind.LISTENER,
+					() -> "A listener failed on " + event + ": " + LogText.sanitize(failure.toString()));
 		}
 		else if (event instanceof NodeDownEvent down && down.getReason() == NodeDownReason.STOPPED) {
 			this.logger.error("A listener failed on " + event
 					+ ". This node is stopping or changing its address, and so reports the others as down. In a stop, the beans that the listener uses may have stopped already. The listener can check getReason() for STOPPED.",
-					failure);
+					LogText.sanitizeMessages(failure));
 		}
 		else {
-			this.logger.error("A listener failed on " + event, failure);
+			this.logger.error("A listener failed on " + event, LogText.sanitizeMessages(failure));
 		}
 	}
 

@@ -44,11 +44,11 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 
 	private final ServiceInternals internals;
 
-	private final OpenHandlers openHandlers;
-
 	private final Map<String, RegisteredHandler> handlers = new HashMap<>();
 
 	private volatile @Nullable LinkLayer links;
+
+	private volatile MessageTrust trust = MessageTrust.ALL;
 
 	/**
 	 * The most recently attached links, which may still drop incoming messages while they
@@ -59,8 +59,7 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 	private long droppedBefore;
 
 	public Messenger(String cluster, MessageCodec codec, MessageObserver observer, Duration failureDetectionTime,
-			ServiceInternals internals, OpenHandlers openHandlers) {
-		this.openHandlers = openHandlers;
+			ServiceInternals internals) {
 		this.internals = internals;
 		this.failureDetectionTime = failureDetectionTime;
 		this.cluster = cluster;
@@ -70,22 +69,30 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 
 	@Override
 	public boolean send(NodeName node, String process, @Nullable Object message) {
-		LinkLayer links = this.links;
+		LinkLayer links = linksTo(node, process);
 		return links != null && links.send(node, process, payload(process, message));
 	}
 
 	@Override
 	public boolean send(NodeName node, String process, @Nullable Object message, Duration timeout)
 			throws InterruptedException {
-		LinkLayer links = this.links;
+		LinkLayer links = linksTo(node, process);
 		return links != null && links.send(node, process, payload(process, message), timeout);
 	}
 
 	@Override
 	public boolean cast(NodeName node, String process, @Nullable Object message) {
-		LinkLayer links = this.links;
+		LinkLayer links = linksTo(node, process);
 		Payload payload = payload(process, message);
 		return links != null && links.send(node, process, (typed) -> TupleTerm.of(Message.CAST, payload.encode(typed)));
+	}
+
+	/**
+	 * Return the links if the node may be sent a message.
+	 */
+	private @Nullable LinkLayer linksTo(NodeName node, String process) {
+		LinkLayer links = this.links;
+		return (links != null && this.trust.refusal(links, node, process) == null) ? links : null;
 	}
 
 	@Override
@@ -155,6 +162,11 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 			return CompletableFuture.failedFuture(failure(CallException.Reason.NOT_RUNNING, node, process,
 					"the service is not running, or its connection mode is not distribution", null));
 		}
+		String refusal = this.trust.refusal(links, node, process);
+		if (refusal != null) {
+			return CompletableFuture
+				.failedFuture(failure(CallException.Reason.NODE_DOWN, node, process, refusal, null));
+		}
 		ResponseReader<@Nullable Object> reader = (response) -> {
 			try {
 				return this.codec.read(response, type);
@@ -175,12 +187,12 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 
 	@Override
 	public synchronized void register(String process, GossipMessageHandler handler) {
-		RegisteredHandler registered = new RegisteredHandler(this.cluster, process, handler, this.codec, this.observer);
+		RegisteredHandler registered = new RegisteredHandler(this.cluster, process, handler, this.codec, this.observer,
+				() -> this.trust);
 		if (ReservedNames.ALL.contains(process) || this.handlers.putIfAbsent(process, registered) != null) {
 			throw new IllegalArgumentException(
 					"The name '" + process + "' is already registered; unregister it first or use another");
 		}
-		this.openHandlers.add(process, handler);
 		LinkLayer links = this.links;
 		if (links != null) {
 			links.register(process, registered);
@@ -193,7 +205,6 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 		if (removed == null) {
 			return;
 		}
-		this.openHandlers.remove(process);
 		LinkLayer links = this.links;
 		if (links != null) {
 			links.unregister(process);
@@ -205,12 +216,12 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 	/**
 	 * Use the links of a new session, and register the handlers with them.
 	 */
-	public synchronized void attach(LinkLayer links) {
+	public synchronized void attach(LinkLayer links, MessageTrust trust) {
+		this.trust = trust;
 		this.droppedBefore = statistics().dropped();
 		this.last = links;
 		this.links = links;
 		this.handlers.forEach(links::register);
-		this.openHandlers.started();
 	}
 
 	/**

@@ -1,9 +1,11 @@
 package io.macula.gossip.service.dispatch;
 
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessage;
@@ -47,17 +49,20 @@ public final class RegisteredHandler implements MessageHandler {
 
 	private final MessageObserver observer;
 
+	private final Supplier<MessageTrust> trust;
+
 	private final HandlerLock lock;
 
 	private volatile boolean stopped;
 
 	RegisteredHandler(String cluster, String process, GossipMessageHandler handler, MessageCodec codec,
-			MessageObserver observer) {
-		this(cluster, process, handler, codec, observer, new HandlerLock(STUCK_NANOS));
+			MessageObserver observer, Supplier<MessageTrust> trust) {
+		this(cluster, process, handler, codec, observer, trust, new HandlerLock(STUCK_NANOS));
 	}
 
 	private RegisteredHandler(String cluster, String process, GossipMessageHandler handler, MessageCodec codec,
-			MessageObserver observer, HandlerLock lock) {
+			MessageObserver observer, Supplier<MessageTrust> trust, HandlerLock lock) {
+		this.trust = trust;
 		this.lock = lock;
 		this.cluster = cluster;
 		this.process = process;
@@ -78,7 +83,8 @@ public final class RegisteredHandler implements MessageHandler {
 	 * handler's last message to complete.
 	 */
 	RegisteredHandler next() {
-		return new RegisteredHandler(this.cluster, this.process, this.handler, this.codec, this.observer, this.lock);
+		return new RegisteredHandler(this.cluster, this.process, this.handler, this.codec, this.observer, this.trust,
+				this.lock);
 	}
 
 	/**
@@ -106,6 +112,15 @@ public final class RegisteredHandler implements MessageHandler {
 	@Override
 	public boolean isStopped() {
 		return this.stopped;
+	}
+
+	@Override
+	public boolean accepts(NodeName sender, InetAddress address) {
+		boolean accepted = this.trust.get().accepts(sender, address, this.process);
+		if (!accepted && this.handler instanceof InlineMessageHandler inline) {
+			inline.refused();
+		}
+		return accepted;
 	}
 
 	@Override

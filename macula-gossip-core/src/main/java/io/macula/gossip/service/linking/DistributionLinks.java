@@ -54,6 +54,8 @@ public final class DistributionLinks implements Links {
 
 	private final StateExchange state;
 
+	private final NodeDownRelay nodeDownRelay;
+
 	private final DatagramProbes probes;
 
 	private final @Nullable PendingChallenges challenges;
@@ -145,7 +147,8 @@ public final class DistributionLinks implements Links {
 				? new PeerExchange(settings, self, this.node, learned, announceSoon) : null;
 		this.erlangNodes = new ErlangNodes(settings, self, this.node, this.rule::wasLinked, reporting.logger());
 		this.stalls = new StalledLinks(settings, this.node, reporting.warnings());
-		this.state = new StateExchange(settings, self, this.node, local, reporting);
+		this.state = new StateExchange(settings, self, this.node, local, reporting, trusted);
+		this.nodeDownRelay = new NodeDownRelay(settings, self, this.node);
 	}
 
 	@Override
@@ -207,6 +210,7 @@ public final class DistributionLinks implements Links {
 		this.rule.linked(link);
 		this.unlinkable.linked(link.node());
 		this.state.linked(link);
+		this.nodeDownRelay.linked(link);
 	}
 
 	@Override
@@ -253,7 +257,7 @@ public final class DistributionLinks implements Links {
 
 	private boolean hasOwnWarning(NodeName node, MembershipView view) {
 		return view.isExcluded(node) || this.stalls.describe(node) != null || this.erlangNodes.hasReported(node)
-				|| isNameTaken() || (this.encryption.isRequired() && this.encryption.problem() != null);
+				|| isNameTaken() || this.encryption.problem() != null;
 	}
 
 	@Override
@@ -342,6 +346,11 @@ public final class DistributionLinks implements Links {
 	public boolean isJvm(NodeName node) {
 		NodeLink link = this.node.link(node);
 		return link != null && link.sendsMetadata();
+	}
+
+	@Override
+	public boolean isExpected(NodeName node) {
+		return this.erlangNodes.includes(node);
 	}
 
 	@Override

@@ -24,6 +24,7 @@ import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
+import io.macula.gossip.message.AbstractFormat;
 import io.macula.gossip.net.IpLiteral;
 import io.macula.gossip.service.config.GossipSettings;
 import org.apache.commons.logging.Log;
@@ -132,6 +133,17 @@ final class ErlangNodes {
 		return this.attempts.values().stream().anyMatch((attempts) -> attempts.reported && attempts.name.equals(name));
 	}
 
+	/**
+	 * Return whether a node is listed or reported. The host in its name may differ from
+	 * the listed one, so that is not compared.
+	 */
+	boolean includes(NodeName name) {
+		return this.settings.erlangNodes()
+			.stream()
+			.anyMatch((listed) -> PatternMatchUtils.simpleMatch(listed.localPart(), name.localPart()))
+				|| this.attempts.values().stream().anyMatch((attempts) -> attempts.name.equals(name));
+	}
+
 	void close() {
 		this.thread.shutdownNow();
 		this.listings.close();
@@ -203,7 +215,7 @@ final class ErlangNodes {
 	 */
 	private void askForNodes(NodeLink link) {
 		if (!link.sendsMetadata() && !link.cookie().isWellKnown()) {
-			this.node.call(link.node(), "rex", LIST_NODES, CALL_TIMEOUT)
+			this.node.call(link.node(), AbstractFormat.RPC_SERVER, LIST_NODES, CALL_TIMEOUT)
 				.thenAccept((response) -> this.reports.put(link.node(), names(response)));
 		}
 	}

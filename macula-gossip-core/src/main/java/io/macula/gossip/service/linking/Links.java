@@ -147,6 +147,11 @@ public interface Links {
 	 */
 	boolean isJvm(NodeName node);
 
+	/**
+	 * Return whether {@code erlang-nodes} names a node, or a linked node has reported it.
+	 */
+	boolean isExpected(NodeName node);
+
 	boolean isEncrypted(NodeName node);
 
 	/**

@@ -130,6 +130,11 @@ public final class NoLinks implements Links {
 	}
 
 	@Override
+	public boolean isExpected(NodeName node) {
+		return false;
+	}
+
+	@Override
 	public boolean isEncrypted(NodeName node) {
 		return false;
 	}

@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
  * <li>after any other change, the nodes that hold this node's list, and the next nodes by
  * name, which help this node to find a lost member</li>
  * </ul>
- * Nodes of releases without summaries always get the list. A received address is used
- * only for announcements: {@link DialRule} still decides what is dialled. Thread-safe.
+ * A received address is used only for announcements: {@link DialRule} still decides what
+ * is dialled. Thread-safe.
  */
 final class PeerExchange {
 
@@ -206,7 +206,7 @@ final class PeerExchange {
 	 */
 	private boolean holdsList(NodeLink link) {
 		Remote remote = this.remotes.get(link.node());
-		return remote != null && (remote.wasSentList || remote.summary == null);
+		return remote != null && remote.wasSentList;
 	}
 
 	private void publish(NodeLink link) {
@@ -222,9 +222,8 @@ final class PeerExchange {
 		if (remote != null) {
 			remote.sentSerial = this.serial;
 		}
-		boolean needsList = remote != null && remote.incarnation == link.incarnation() && remote.summary == null;
-		this.node.sendState(link.node(), ReservedNames.PEERS, needsList ? list(membersFor(link)).toTerm()
-				: new PeerSummary(digestFor(link), this.serial).appendTo(list(List.of())));
+		this.node.sendState(link.node(), ReservedNames.PEERS,
+				new PeerSummary(digestFor(link), this.serial).appendTo(list(List.of())));
 	}
 
 	/**
@@ -232,9 +231,6 @@ final class PeerExchange {
 	 */
 	private void compare(NodeLink link, Remote remote) {
 		PeerSummary summary = remote.summary;
-		if (summary == null) {
-			return;
-		}
 		remote.agreed = summary.digest() == digestFor(link);
 		if (remote.agreed) {
 			if (remote.listed != null) {
@@ -317,19 +313,21 @@ final class PeerExchange {
 		if (list == null || link == null) {
 			return false;
 		}
-		Remote known = this.remotes.get(sender);
-		Remote remote = (known != null && known.incarnation == link.incarnation()) ? known
-				: new Remote(link.incarnation());
-		this.remotes.put(sender, remote);
-		remote.advertised = new PeerList(list.host(), list.port(), List.of());
+		Remote remote = this.remotes.get(sender);
 		PeerSummary summary = PeerSummary.read(body);
+		if (remote == null || remote.incarnation != link.incarnation()) {
+			if (summary == null) {
+				// This process was not asked for a list
+				return false;
+			}
+			remote = new Remote(link.incarnation(), summary);
+			this.remotes.put(sender, remote);
+		}
+		remote.advertised = new PeerList(list.host(), list.port(), List.of());
 		if (summary != null) {
 			remote.summary = summary;
 			compare(link, remote);
 			return false;
-		}
-		if (remote != known) {
-			publish(link);
 		}
 		remote.listed = remote.requested;
 		List<MemberAddress> members = list.members()
@@ -383,9 +381,9 @@ final class PeerExchange {
 		private @Nullable PeerList advertised;
 
 		/**
-		 * Its latest summary; {@code null} if it sends only lists.
+		 * Its latest summary.
 		 */
-		private @Nullable PeerSummary summary;
+		private PeerSummary summary;
 
 		private @Nullable PeerSummary requested;
 
@@ -409,7 +407,8 @@ final class PeerExchange {
 
 		private long lastRequest;
 
-		Remote(long incarnation) {
+		Remote(long incarnation, PeerSummary summary) {
+			this.summary = summary;
 			this.incarnation = incarnation;
 		}
 

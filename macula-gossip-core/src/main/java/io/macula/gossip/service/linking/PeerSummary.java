@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A fixed-size description of a node's members, from which another node can tell whether
- * it needs the list. It travels as a fifth element of an empty {@link PeerList}, where
- * older nodes ignore it.
+ * it needs the list. It travels as a fifth element of an empty {@link PeerList}.
  *
  * @param digest a hash of the names of the members and of the node itself
  * @param serial changes whenever a member or its address does

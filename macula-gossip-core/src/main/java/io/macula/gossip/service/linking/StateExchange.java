@@ -1,8 +1,11 @@
 package io.macula.gossip.service.linking;
 
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 
+import io.macula.gossip.MaskedMetadata;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.Teardown;
 import io.macula.gossip.distribution.LinkLayer;
@@ -32,6 +35,10 @@ final class StateExchange {
 
 	private final LocalState local;
 
+	private final Predicate<InetAddress> trusted;
+
+	private final boolean masks;
+
 	private final MetadataExchange metadataExchange;
 
 	private final DrainAcknowledgements acknowledgements = new DrainAcknowledgements();
@@ -41,7 +48,10 @@ final class StateExchange {
 	/** Guarded by {@link #sending}. */
 	private boolean leaving;
 
-	StateExchange(GossipSettings settings, NodeName self, LinkLayer node, LocalState local, Reporting reporting) {
+	StateExchange(GossipSettings settings, NodeName self, LinkLayer node, LocalState local, Reporting reporting,
+			Predicate<InetAddress> trusted) {
+		this.trusted = trusted;
+		this.masks = settings.admitsUntrustedMachines();
 		this.self = self;
 		this.environment = settings.environment();
 		this.node = node;
@@ -53,7 +63,7 @@ final class StateExchange {
 					.defer("Failed to read local metadata; sending the previous values", failure),
 				settings.transport()::tracked);
 		this.node.register(ReservedNames.METADATA, (message) -> Metadata.isRequest(message.body())
-				? Metadata.message(self, this.metadataExchange.readMetadata()) : null);
+				? Metadata.message(self, shownTo(message.node(), this.metadataExchange.readMetadata())) : null);
 		this.node.register(ReservedNames.DRAINED, (message) -> {
 			if (message.body() instanceof IntegerTerm serial && serial.isLong()) {
 				this.acknowledgements.acknowledged(message.node(), serial.longValue());
@@ -62,7 +72,17 @@ final class StateExchange {
 		});
 	}
 
-	private void sendMetadata(NodeName to, PublishedMetadata metadata) {
+	private PublishedMetadata shownTo(NodeName node, PublishedMetadata metadata) {
+		if (!this.masks || node.equals(this.self)) {
+			return metadata;
+		}
+		NodeLink link = this.node.link(node);
+		return (link != null && this.trusted.test(link.remote())) ? metadata
+				: new PublishedMetadata(metadata.application(), MaskedMetadata.of(metadata.metadata()));
+	}
+
+	private void sendMetadata(NodeName to, PublishedMetadata all) {
+		PublishedMetadata metadata = shownTo(to, all);
 		// Read and queue the readiness in one step, or an older value could be sent last
 		synchronized (this.sending) {
 			if (this.leaving) {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Objects;
 
 import io.macula.gossip.NodeName;
-import io.macula.gossip.Protocol;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.net.LikelyCauses;
 import io.macula.gossip.service.config.GossipSettings;
@@ -17,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * BEAM nodes send the same announcement, so the causes of both are listed. Thread-safe.
  */
 final class UnansweredChallenge {
-
-	private static final String HIDDEN = "macula_cluster_gossip does not reconnect to a hidden node: set macula.gossip.distribution.hidden=false";
 
 	private final GossipSettings settings;
 
@@ -45,12 +42,6 @@ final class UnansweredChallenge {
 				? "it has another cookie: set the same macula.gossip.distribution.cookie"
 				: "it has another cookie or secret: set the same macula.gossip.distribution.cookie and macula.gossip.secret");
 		causes.add(beamCause(member.name()));
-		if (this.settings.nodeName() != null && this.settings.links().isHidden()
-				&& this.settings.protocol() == Protocol.MACULA) {
-			// Only a fixed name is likely to be one that the original has been linked
-			// with
-			causes.add(HIDDEN);
-		}
 		return "it did not answer the UDP challenge and has not connected to this node. "
 				+ LikelyCauses.ofSilence(linkedBefore, causes);
 	}
@@ -69,8 +60,8 @@ final class UnansweredChallenge {
 	static String rareCauses() {
 		return "Less likely causes: " + LikelyCauses.number(List.of(
 				"its address is translated: list its published UDP port in macula.gossip.peers, and set macula.gossip.advertised-host on it",
-				"it is an Erlang or Elixir node that runs without EPMD: set macula.gossip.distribution.port to its -erl_epmd_port",
-				HIDDEN)) + ".";
+				"it is an Erlang or Elixir node that runs without EPMD: set macula.gossip.distribution.port to its -erl_epmd_port"))
+				+ ".";
 	}
 
 	/**

@@ -15,6 +15,7 @@ import io.macula.gossip.service.config.CookieChoice;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.diagnostics.Reporting;
+import io.macula.gossip.service.dispatch.MessageTrust;
 import io.macula.gossip.service.linking.DistributionLinks;
 import io.macula.gossip.service.linking.Links;
 import io.macula.gossip.service.linking.NoLinks;
@@ -40,6 +41,8 @@ public final class GossipSession {
 	private final Links links;
 
 	private final SessionQueries queries;
+
+	private final MessageTrust messageTrust;
 
 	private final Announcer announcer;
 
@@ -68,6 +71,9 @@ public final class GossipSession {
 				? new DistributionLinks(settings, cookies, self, channel, inputs, local, this.state.diagnosis(),
 						reporting, peers.learned(), this.loop::announceSoon, this.state.trusted()::isTrusted)
 				: new NoLinks();
+		this.messageTrust = settings.admitsUntrustedMachines()
+				? new MessageTrust(settings, self, this.state.trusted()::isTrusted, reporting.warnings())
+				: MessageTrust.ALL;
 		this.queries = new SessionQueries(this.state, this.loop, this.links, peers);
 		this.announcer = new Announcer(settings, channel, self, this.links::port, peers, this.state.diagnosis(),
 				reporting, pollNetwork);
@@ -114,6 +120,10 @@ public final class GossipSession {
 
 	public SessionQueries queries() {
 		return this.queries;
+	}
+
+	MessageTrust messageTrust() {
+		return this.messageTrust;
 	}
 
 	GossipLoop loop() {

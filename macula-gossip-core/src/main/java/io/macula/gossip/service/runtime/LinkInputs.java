@@ -59,6 +59,8 @@ final class LinkInputs implements DistributionListener {
 			return;
 		}
 		this.state.trusted().linked(node, link.remote());
+		this.state.departures()
+			.linked(node, link.hidden() && !link.sendsMetadata() && !this.session.links().isExpected(node));
 		this.session.links().linked(link);
 		boolean local = this.state.trusted().mayBeProxied(link.remote());
 		this.session.loop()
@@ -73,7 +75,11 @@ final class LinkInputs implements DistributionListener {
 		if (Metadata.LEAVING.equals(message)) {
 			this.leaving.add(node);
 		}
-		PublishedMetadata published = Metadata.read(node, message);
+		PublishedMetadata published = Metadata.read(node, message,
+				(problem) -> this.state.reporting()
+					.warnings()
+					.warn(RateLimitedLog.Kind.METADATA, () -> "Cluster '%s': ignoring new metadata from %s. %s."
+						.formatted(this.state.settings().cluster(), node, problem)));
 		if (published != null) {
 			this.session.loop().input((membership, now) -> membership.metadataReceived(node, published, now));
 		}

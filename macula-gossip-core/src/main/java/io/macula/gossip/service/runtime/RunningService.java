@@ -28,6 +28,7 @@ import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import io.macula.gossip.service.diagnostics.Reporting;
+import io.macula.gossip.service.dispatch.MessageTrust;
 import io.macula.gossip.service.dispatch.Messenger;
 import io.macula.gossip.service.peers.FixedPeers;
 import io.macula.gossip.service.peers.LearnedPeers;
@@ -347,7 +348,8 @@ public final class RunningService {
 			opening = new GossipSession(this.settings, this.channel, this.peers, self, this.reporting, this.local,
 					this.networkMonitor::wakeUp);
 			opening.localAddresses(found.addresses());
-			opening.links().attach(this.messenger::attach);
+			MessageTrust trust = opening.messageTrust();
+			opening.links().attach((links) -> this.messenger.attach(links, trust));
 			opening.links().attach(this.reporting.connectTimes()::attach);
 			this.session = opening;
 			this.hadSession = true;

@@ -106,13 +106,15 @@ final class SessionEffects implements GossipLoop.Owner {
 		NodeDownReason reason = (graceful && this.state.settings().membership().mode() == ConnectionMode.DISTRIBUTION)
 				? NodeDownReason.LINK_CLOSED : cause;
 		// First, so that a feature that misses the node can ask why
-		this.state.departures().down(member, reason, graceful, this.state.settings().transport().nanoTime());
+		this.state.departures()
+			.down(member, this.state.toNode(member), reason, graceful, this.state.settings().transport().nanoTime());
 		boolean trusted = this.state.trusted().remove(member.name());
 		this.state.outage().down(member.name());
 		this.session.links().down(member.name(), cause);
 		this.state.reporting().publish((service) -> {
 			NodeDownEvent event = new NodeDownEvent(service, this.state.toNode(member), reason, graceful);
 			this.state.incarnations().down(event);
+			this.state.departures().published(event);
 			if (!trusted) {
 				this.state.trusted().untrustedDeparture(event);
 			}

@@ -20,6 +20,7 @@ import io.macula.gossip.service.diagnostics.Explanation;
 import io.macula.gossip.service.linking.Links;
 import io.macula.gossip.service.loop.GossipLoop;
 import io.macula.gossip.service.peers.Peers;
+import io.macula.gossip.support.DepartedNode;
 import io.macula.gossip.support.JoinWindow;
 
 /**
@@ -159,8 +160,16 @@ public final class SessionQueries {
 		return this.state.departures().wasUnresponsive(node);
 	}
 
+	public List<DepartedNode> departures() {
+		return this.state.departures().list();
+	}
+
 	public boolean wasUntrusted(NodeDownEvent event) {
 		return this.state.trusted().isUntrustedDeparture(event);
+	}
+
+	public boolean wasVisitor(NodeDownEvent event) {
+		return this.state.departures().wasVisitor(event);
 	}
 
 	public boolean hasRestarted(NodeDownEvent event) {

@@ -140,7 +140,8 @@ final class TrustedNodes {
 		GossipNode removed = this.connected.remove(node);
 		this.warned.remove(node);
 		changed();
-		return this.trustedOnce.remove(node) || ((removed != null) ? isTrusted(removed.address()) : trustsAll());
+		return this.trustedOnce.remove(node)
+				|| ((removed != null) ? isTrusted(removed.address()) : this.settings.trustsAll());
 	}
 
 	/**
@@ -213,11 +214,7 @@ final class TrustedNodes {
 	}
 
 	boolean isTrusted(InetAddress address) {
-		return trustsAll() || isLocal(address);
-	}
-
-	private boolean trustsAll() {
-		return !this.settings.open() || this.settings.trustOpenCluster();
+		return this.settings.trustsAll() || isLocal(address);
 	}
 
 	private GossipNode localNode() {
@@ -260,7 +257,7 @@ final class TrustedNodes {
 		if (this.warnings < WARNINGS_PER_MINUTE && this.warned.add(node.name())) {
 			this.warnings++;
 			this.logger.warn(
-					"Cluster '%s': ignoring %s at %s for service discovery, cluster events and leadership, because the cluster is open and the node is on another machine. %s, or set macula.gossip.trust-open-cluster=true if you trust the whole network."
+					"Cluster '%s': ignoring %s at %s for everything but membership, because the cluster is open and the node is on another machine. %s, or set macula.gossip.trust-open-cluster=true if you trust the whole network."
 						.formatted(this.settings.cluster(), node.name(), node.address().getHostAddress(),
 								this.settings.howToClose()));
 		}

@@ -17,7 +17,6 @@ import io.macula.gossip.distribution.DistributionLimits;
 import io.macula.gossip.distribution.Message;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
-import io.macula.gossip.support.OwnCalls;
 import io.macula.gossip.testing.Loopback;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -186,15 +185,6 @@ class CallTests {
 		assertThatFails(callOwn(name, LONG), reason);
 		openAllCalls();
 		assertThatFails(callOwn(name, LONG), reason);
-	}
-
-	@Test
-	void timeoutShouldShowASlowProcessOnlyIfTheCallHasAMonitor() throws Exception {
-		assertThat(callOwn("silent", Duration.ofMillis(50)).handle((response, ex) -> OwnCalls.isSlow(ex)).get())
-			.isTrue();
-		openAllCalls();
-		assertThat(callOwn("nobody", Duration.ofMillis(50)).handle((response, ex) -> OwnCalls.isSlow(ex)).get())
-			.isFalse();
 	}
 
 	private CompletableFuture<Term> callOwn(String name, Duration timeout) {

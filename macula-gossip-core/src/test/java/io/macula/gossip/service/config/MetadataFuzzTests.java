@@ -40,12 +40,16 @@ class MetadataFuzzTests {
 	}
 
 	private static void assertRejectedOrRoundTrips(Term term, byte[] bytes) {
-		COST.of(bytes, 0, () -> Metadata.read(SENDER, term));
-		PublishedMetadata published = Metadata.read(SENDER, term);
+		COST.of(bytes, 0, () -> read(SENDER, term));
+		PublishedMetadata published = read(SENDER, term);
 		if (published != null) {
 			assertThat(Metadata.checked(published.metadata())).isEqualTo(published.metadata());
-			assertThat(Metadata.read(SENDER, Metadata.message(SENDER, published))).isEqualTo(published);
+			assertThat(read(SENDER, Metadata.message(SENDER, published))).isEqualTo(published);
 		}
+	}
+
+	private static PublishedMetadata read(NodeName sender, Term term) {
+		return Metadata.read(sender, term, (problem) -> assertThat(problem).doesNotContain("\n"));
 	}
 
 }

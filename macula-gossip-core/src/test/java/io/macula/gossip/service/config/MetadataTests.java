@@ -25,9 +25,8 @@ class MetadataTests {
 	@Test
 	void metadataShouldSurviveARoundTrip() {
 		PublishedMetadata published = new PublishedMetadata("orders", Map.of("zone", "a", "http.port", "8080"));
-		assertThat(Metadata.read(NODE, Metadata.message(NODE, published))).isEqualTo(published);
-		assertThat(Metadata.read(NODE, Metadata.message(NODE, PublishedMetadata.NONE)))
-			.isEqualTo(PublishedMetadata.NONE);
+		assertThat(read(NODE, Metadata.message(NODE, published))).isEqualTo(published);
+		assertThat(read(NODE, Metadata.message(NODE, PublishedMetadata.NONE))).isEqualTo(PublishedMetadata.NONE);
 	}
 
 	@Test
@@ -37,7 +36,7 @@ class MetadataTests {
 			largest.put("key" + i, "value");
 		}
 		PublishedMetadata published = new PublishedMetadata("orders", Metadata.checked(largest));
-		assertThat(Metadata.read(NODE, Metadata.message(NODE, published))).isEqualTo(published);
+		assertThat(read(NODE, Metadata.message(NODE, published))).isEqualTo(published);
 		assertThatIllegalArgumentException().isThrownBy(() -> Metadata.checked(Map.of("spring.application.name", "a")))
 			.withMessageContainingAll("'spring.application.name'", "reserved");
 	}
@@ -45,7 +44,7 @@ class MetadataTests {
 	@Test
 	void whenApplicationNameIsTooLongShouldTruncateIt() {
 		PublishedMetadata published = new PublishedMetadata("x".repeat(Metadata.MAX_CHARACTERS + 1), Map.of());
-		assertThat(Metadata.read(NODE, Metadata.message(NODE, published)).application())
+		assertThat(read(NODE, Metadata.message(NODE, published)).application())
 			.isEqualTo("x".repeat(Metadata.MAX_CHARACTERS));
 	}
 
@@ -57,7 +56,7 @@ class MetadataTests {
 
 	@Test
 	void metadataShouldBeRefusedWhenItNamesANodeOtherThanTheSender() {
-		assertThat(Metadata.read(NODE, Metadata.message(NodeName.of("b@h"), PublishedMetadata.NONE))).isNull();
+		assertThat(read(NODE, Metadata.message(NodeName.of("b@h"), PublishedMetadata.NONE))).isNull();
 	}
 
 	@Test
@@ -96,16 +95,20 @@ class MetadataTests {
 
 	@Test
 	void whenTermIsNotAMetadataMessageShouldRefuseIt() {
-		assertThat(Metadata.read(NODE, AtomTerm.of("metadata"))).isNull();
-		assertThat(Metadata.read(NODE, TupleTerm.of(AtomTerm.of("metadata"), AtomTerm.of("a@h")))).isNull();
+		assertThat(read(NODE, AtomTerm.of("metadata"))).isNull();
+		assertThat(read(NODE, TupleTerm.of(AtomTerm.of("metadata"), AtomTerm.of("a@h")))).isNull();
 		assertThat(Metadata.isRequest(AtomTerm.of("metadata"))).isTrue();
 		assertThat(Metadata.isRequest(AtomTerm.of("other"))).isFalse();
 	}
 
 	private static Map<String, String> read(Map<?, ?> map) {
-		PublishedMetadata published = Metadata.read(NODE,
+		PublishedMetadata published = read(NODE,
 				TupleTerm.of(AtomTerm.of("metadata"), AtomTerm.of("a@h"), Term.of(map)));
 		return (published != null) ? published.metadata() : null;
+	}
+
+	private static PublishedMetadata read(NodeName sender, Term term) {
+		return Metadata.read(sender, term, (problem) -> assertThat(problem).contains("metadata"));
 	}
 
 }

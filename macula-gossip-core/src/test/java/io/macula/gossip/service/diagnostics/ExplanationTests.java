@@ -40,6 +40,8 @@ class ExplanationTests {
 
 	private List<GossipRefusal> refusals = List.of();
 
+	private Instant refusedAt = Instant.now();
+
 	private List<String> problems = List.of();
 
 	@Test
@@ -57,21 +59,28 @@ class ExplanationTests {
 	}
 
 	@Test
-	void explanationShouldOmitOtherCausesWhenTheLocalNodeHasAProblem() {
+	void explanationShouldOmitTheNetworkWhenTheLocalNodeHasAProblem() {
 		this.problems = List.of("The cable is cut.");
-		assertThat(explain(NEAR)).containsExactly("The cable is cut.");
+		assertThat(explain(NEAR)).containsExactly("The cable is cut.", "It may also be that it is not running.");
 	}
 
 	@Test
 	void explanationShouldNameTheSenderOfRefusedDatagramsAndTheReasonForRefusal() {
 		this.refusals = List.of(refusal(AnnouncementResult.FORGED, "127.0.0.2"),
 				refusal(AnnouncementResult.FOREIGN, "127.0.0.3"), refusal(AnnouncementResult.CONFLICT, "127.0.0.2"));
-		assertThat(explain(NEAR)).singleElement()
-			.asString()
-			.contains("127.0.0.2", "412", "2026-11-23T10:00:00Z", "they are forged");
+		assertThat(explain(NEAR)).satisfiesExactly(
+				(line) -> assertThat(line).contains("127.0.0.2", "412", this.refusedAt.toString(), "they are forged"),
+				(line) -> assertThat(line).contains("not running"));
 		assertThat(explain(NodeName.of("b@host.example")))
 			.as("for a node with an unknown IP address, the explanation lists every sender of refused datagrams")
-			.hasSize(2);
+			.hasSize(3);
+	}
+
+	@Test
+	void explanationShouldOmitARefusalThatHasEnded() {
+		this.refusedAt = Instant.now().minusSeconds(60);
+		this.refusals = List.of(refusal(AnnouncementResult.FORGED, "127.0.0.2"));
+		assertThat(explain(NEAR)).singleElement().asString().contains("not running").doesNotContain("forged");
 	}
 
 	@Test
@@ -152,8 +161,8 @@ class ExplanationTests {
 			.build();
 	}
 
-	private static GossipRefusal refusal(AnnouncementResult reason, String source) {
-		return new GossipRefusal(reason, IpLiteral.parse(source), 412, TIME, "they are forged.");
+	private GossipRefusal refusal(AnnouncementResult reason, String source) {
+		return new GossipRefusal(reason, IpLiteral.parse(source), 412, this.refusedAt, "they are forged.");
 	}
 
 }

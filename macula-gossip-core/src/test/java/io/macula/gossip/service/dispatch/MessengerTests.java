@@ -46,7 +46,7 @@ class MessengerTests {
 	private final CompletableFuture<Term> answer = new CompletableFuture<>();
 
 	private final Messenger messenger = new Messenger("default", new MessageCodec(null), MessageObserver.NONE,
-			Duration.ZERO, null, mock());
+			Duration.ZERO, null);
 
 	private final LinkLayer links = mock();
 
@@ -65,7 +65,7 @@ class MessengerTests {
 			this.answer.whenComplete((response, failure) -> reader.complete(result, response, failure));
 			return result;
 		});
-		this.messenger.attach(this.links);
+		this.messenger.attach(this.links, MessageTrust.ALL);
 	}
 
 	@Test
@@ -134,7 +134,7 @@ class MessengerTests {
 		this.messenger.register("thing", this::handleOnceReleased);
 		MessageHandler former = registered(this.links);
 		LinkLayer next = mock();
-		this.messenger.attach(next);
+		this.messenger.attach(next, MessageTrust.ALL);
 		MessageHandler current = registered(next);
 		Thread first = new Thread(() -> former.runBatch(() -> {
 			handle(former, "first");
@@ -171,7 +171,7 @@ class MessengerTests {
 		assertThat(awaitStopped(Duration.ofMillis(10))).isFalse();
 		LinkLayer next = mock();
 		this.messenger.startHandlers();
-		this.messenger.attach(next);
+		this.messenger.attach(next, MessageTrust.ALL);
 		this.released.countDown();
 		thread.join();
 		assertThat(awaitStopped(Duration.ofDays(1))).isTrue();
@@ -220,15 +220,16 @@ class MessengerTests {
 
 	@Test
 	void droppedMessageCountShouldIncludeMessagesDroppedBeforeARestart() {
-		assertThat(new Messenger("default", new MessageCodec(null), MessageObserver.NONE, Duration.ZERO, null, mock())
-			.statistics()
-			.dropped()).isZero();
+		assertThat(
+				new Messenger("default", new MessageCodec(null), MessageObserver.NONE, Duration.ZERO, null).statistics()
+					.dropped())
+			.isZero();
 		given(this.links.droppedMessages()).willReturn(3L);
 		this.messenger.detach();
 		given(this.links.droppedMessages()).willReturn(4L);
 		assertThat(this.messenger.statistics().dropped()).isEqualTo(4);
 		LinkLayer next = mock();
-		this.messenger.attach(next);
+		this.messenger.attach(next, MessageTrust.ALL);
 		given(next.droppedMessages()).willReturn(2L);
 		assertThat(this.messenger.statistics().dropped()).isEqualTo(6);
 	}

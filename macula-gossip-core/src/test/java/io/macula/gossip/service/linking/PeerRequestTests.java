@@ -88,14 +88,6 @@ class PeerRequestTests {
 	}
 
 	@Test
-	void remoteNodeThatSendsNoPeerListDigestShouldReceiveTheFullPeerList() throws Exception {
-		receiveFromAll(EMPTY.toTerm());
-		then(this.node).should()
-			.sendState(this.links.get(0).node(), ReservedNames.PEERS,
-					new PeerList(null, TestSettings.PORT, List.of()).toTerm());
-	}
-
-	@Test
 	void gracefulLeaveOfAMemberShouldBeReportedToOnlyTwoNodes() throws Exception {
 		agreeOnAll();
 		this.exchange.down(this.links.get(9).node(), NodeDownReason.LEFT);

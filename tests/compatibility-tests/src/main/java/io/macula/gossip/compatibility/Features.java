@@ -15,8 +15,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * HTTP endpoints that use cluster events and cache eviction. Older releases lack these
- * features, so the bean exists only if a test sets {@code macula.gossip.cache.names}.
+ * HTTP endpoints that use cluster events and cache eviction. The bean exists only if a
+ * test sets {@code macula.gossip.cache.names}.
  */
 @RestController
 @EnableCaching

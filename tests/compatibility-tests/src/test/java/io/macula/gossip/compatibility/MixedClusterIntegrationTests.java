@@ -5,14 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import io.macula.gossip.testing.Baseline;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,34 +53,21 @@ class MixedClusterIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	@Requires(Build.Baseline.class)
+	@Requires(Baseline.class)
 	void remoteCallsShouldWorkBetweenThisReleaseAndThePreviousOne(boolean secured) throws Exception {
-		assertLinksAndCalls(Build.BASELINE, secured);
-	}
-
-	@ParameterizedTest
-	@MethodSource("olderReleases")
-	@Requires(Build.Baseline.class)
-	@Tag("slow")
-	void remoteCallsShouldWorkBetweenThisReleaseAndOlderReleases(Build release) throws Exception {
-		assertLinksAndCalls(release, true);
-	}
-
-	private void assertLinksAndCalls(Build release, boolean secured) throws Exception {
 		Node.Cluster cluster = new Node.Cluster(secured);
-		try (Node baseline = Node.of(release, cluster); Node current = Node.of(Build.CURRENT, cluster)) {
+		try (Node baseline = Node.of(Build.BASELINE, cluster); Node current = Node.of(Build.CURRENT, cluster)) {
 			baseline.awaitLinkWith(current);
 			assertThat(baseline.call(current)).startsWith(QUOTE + "4.2.");
-			assertThat(current.call(baseline)).startsWith(QUOTE + release.springBoot() + ".");
+			assertThat(current.call(baseline)).startsWith(QUOTE + "4.2.");
 			Awaitility.await().until(() -> current.<Boolean>read("/actuator/gossip/default", "$.members[0].ready"));
 			assertThat(current.<Boolean>read("/actuator/gossip/default", "$.authenticated")).isEqualTo(secured);
-			assertThat(current.<Boolean>read("/actuator/gossip/default", "$.members[0].encrypted"))
-				.isEqualTo(secured && release.encrypts());
+			assertThat(current.<Boolean>read("/actuator/gossip/default", "$.members[0].encrypted")).isEqualTo(secured);
 		}
 	}
 
 	@Test
-	@Requires(Build.Baseline.class)
+	@Requires(Baseline.class)
 	void eventsEvictionsAndLeaderElectionShouldWorkWithThePreviousRelease() throws Exception {
 		Node.Cluster cluster = new Node.Cluster(true);
 		String[] features = { "--spring.application.name=sample", "--macula.gossip.leader.enabled=true",
@@ -121,7 +107,7 @@ class MixedClusterIntegrationTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "true", "false" })
-	@Requires(Build.Baseline.class)
+	@Requires(Baseline.class)
 	void nodesShouldFindEachOtherThroughAConfiguredPeerThatRunsADifferentRelease(boolean baselineSeed)
 			throws Exception {
 		Node.Cluster seeds = new Node.Cluster(true);
@@ -138,44 +124,6 @@ class MixedClusterIntegrationTests {
 				.untilAsserted(
 						() -> assertThat(first.connected()).containsExactlyInAnyOrder(seed.name(), second.name()));
 		}
-	}
-
-	@Test
-	@Requires(Build.Baseline.class)
-	@Tag("slow")
-	void nodeFromAnOldReleaseShouldNotBreakEventsEvictionsOrLeaderElection() throws Exception {
-		Node.Cluster cluster = new Node.Cluster(true);
-		String[] features = { "--spring.application.name=sample", "--macula.gossip.leader.enabled=true",
-				"--macula.gossip.cache.names=prices" };
-		try (Node baseline = Node.of(Build.OLDER, cluster)) {
-			// The node of the old release must not become the leader. Start it first, so
-			// that it would win if it were wrongly treated as a candidate.
-			baseline.awaitStart();
-			try (Node first = Node.onSpringBoot3(cluster, features);
-					Node second = Node.onSpringBoot3(cluster, features)) {
-				first.awaitStart();
-				second.awaitStart();
-				List<String> candidates = List.of(first.name(), second.name());
-				Awaitility.await()
-					.atMost(Duration.ofMinutes(1))
-					.ignoreExceptions()
-					.until(() -> first.connected().size() == 2
-							&& candidates.contains(first.<String>read("/actuator/gossip/default", "$.leader")));
-
-				assertThat(first.get("/publish?text=hello")).contains("delivered=[" + second.name() + "]",
-						"unreachable=[" + baseline.name() + "]");
-				Awaitility.await().until(() -> second.get("/received").equals("hello"));
-				String cached = second.get("/fill");
-				assertThat(second.get("/fill")).isEqualTo(cached);
-				first.get("/evict");
-				Awaitility.await().until(() -> !second.get("/fill").equals(cached));
-				assertThat(baseline.connected()).containsExactlyInAnyOrderElementsOf(candidates);
-			}
-		}
-	}
-
-	static Stream<Build> olderReleases() {
-		return Build.RELEASES.stream().skip(1);
 	}
 
 }

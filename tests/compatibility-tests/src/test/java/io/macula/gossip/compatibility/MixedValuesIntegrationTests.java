@@ -5,8 +5,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 import io.macula.gossip.testing.ApplicationProcess;
+import io.macula.gossip.testing.Baseline;
 import io.macula.gossip.testing.LoopbackApplications;
 import io.macula.gossip.testing.Project;
+import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -14,8 +16,9 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Sends the samples of the value contract between Spring Boot 3.5 and the newest version.
- * The manual names each one that arrives differently than within one version.
+ * Sends the samples of the value contract between Spring Boot 3.5 and the newest version,
+ * and between the baseline and this version. The manual names each one that arrives
+ * differently than within one version.
  */
 @Timeout(300)
 class MixedValuesIntegrationTests {
@@ -28,40 +31,39 @@ class MixedValuesIntegrationTests {
 
 	@Test
 	void onlyTheDocumentedValuesShouldDiffer() throws InterruptedException {
-		Differences differences = exchange();
-		assertThat(names(differences.from3To4())).containsExactly("EnumValues.OwnToString",
-				"EnumValues.OwnToStringKeys", "Beans.OnlyBuilder", "FinalFields.Payer");
-		assertThat(names(differences.from4To3())).containsExactly("Records.Problem", "EnumValues.PlainMonth",
-				"EnumValues.December", "EnumValues.OwnToString", "EnumValues.OwnToStringKeys",
-				"FinalFields.ConstantKind", "FinalFields.ConstantStatus", "FinalFields.Payer");
-		assertThat(differences.from3To4()).contains("EnumValues.OwnToString: refused", "Beans.OnlyBuilder: refused");
-		assertThat(differences.from4To3()).contains("EnumValues.PlainMonth: PlainMonth[month=Month(APRIL)]",
-				"EnumValues.December: refused", "EnumValues.OwnToString: refused", "FinalFields.Payer: refused");
+		Differences differences = exchange(ApplicationProcess
+			.javaWith(System.getProperty("java.class.path") + File.pathSeparator + SAMPLES, APPLICATION));
+		assertThat(names(differences.toCurrent())).containsExactly("Beans.OnlyBuilder", "FinalFields.Payer");
+		assertThat(names(differences.fromCurrent())).containsExactly("Records.Problem", "FinalFields.ConstantKind",
+				"FinalFields.ConstantStatus", "FinalFields.Payer");
 	}
 
 	@Test
-	void withTheDefaultsOfJackson2EnumsShouldNotDiffer() throws InterruptedException {
-		Differences differences = exchange("--spring.jackson.use-jackson2-defaults=true",
-				"--spring.jackson.mapper.detect-parameter-names=true");
-		assertThat(names(differences.from3To4())).containsExactly("Beans.OnlyBuilder");
-		assertThat(names(differences.from4To3())).containsExactly("Records.Problem");
+	@Requires(Baseline.class)
+	void valuesShouldArriveAsWellAsBetweenNodesOfTheBaseline() throws InterruptedException {
+		Differences differences = exchange(onBoot4(Build.BASELINE));
+		// Each process keeps its own random id in this sample
+		assertThat(names(differences.toCurrent())).containsExactly("FinalFields.Payer");
+		// The baseline's own faults as a receiver
+		assertThat(names(differences.fromCurrent())).isSubsetOf("FinalFields.Payer", "Records.OrderedSet",
+				"Records.LongDecimal", "Beans.IsPaid", "Beans.NestedIsPaid");
 	}
 
 	private static List<String> names(List<String> differences) {
 		return differences.stream().map((line) -> line.substring(0, line.indexOf(':'))).distinct().toList();
 	}
 
-	private Differences exchange(String... onBoot4) throws InterruptedException {
-		List<String> command3 = ApplicationProcess
-			.javaWith(System.getProperty("java.class.path") + File.pathSeparator + SAMPLES, APPLICATION);
-		List<String> command4 = ApplicationProcess.javaWith(Build.CURRENT.jar("sample-app").toString(),
-				"-Dloader.path=" + SAMPLES, "-Dloader.main=" + APPLICATION,
-				"org.springframework.boot.loader.launch.PropertiesLauncher");
-		command4.addAll(List.of(onBoot4));
-		try (ApplicationProcess boot3 = start("boot3", command3); ApplicationProcess boot4 = start("boot4", command4)) {
-			Awaitility.await().until(() -> boot3.ask("links").equals("1") && boot4.ask("links").equals("1"));
-			return new Differences(send(boot3, boot4.name() + " boot4"), send(boot4, boot3.name() + " boot3"));
+	private Differences exchange(List<String> command) throws InterruptedException {
+		try (ApplicationProcess other = start("other", command);
+				ApplicationProcess current = start("current", onBoot4(Build.CURRENT))) {
+			Awaitility.await().until(() -> other.ask("links").equals("1") && current.ask("links").equals("1"));
+			return new Differences(send(other, current.name() + " current"), send(current, other.name() + " other"));
 		}
+	}
+
+	private static List<String> onBoot4(Build build) {
+		return ApplicationProcess.javaWith(build.jar("sample-app").toString(), "-Dloader.path=" + SAMPLES,
+				"-Dloader.main=" + APPLICATION, "org.springframework.boot.loader.launch.PropertiesLauncher");
 	}
 
 	private ApplicationProcess start(String name, List<String> command) {
@@ -76,7 +78,7 @@ class MixedValuesIntegrationTests {
 		return sender.printed("differs");
 	}
 
-	private record Differences(List<String> from3To4, List<String> from4To3) {
+	private record Differences(List<String> toCurrent, List<String> fromCurrent) {
 	}
 
 }

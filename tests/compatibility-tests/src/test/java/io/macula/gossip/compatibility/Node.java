@@ -75,7 +75,8 @@ final class Node implements AutoCloseable {
 				"-Dloader.path=" + Path.of("target", "classes").toAbsolutePath(),
 				"-Dloader.main=" + QuoteApplication.class.getName(),
 				"org.springframework.boot.loader.launch.PropertiesLauncher");
-		command.addAll(1, options);
+		// After the loader's properties, so that an option can replace one
+		command.addAll(command.size() - 1, options);
 		command.addAll(List.of(arguments));
 		return new Node(new ProcessBuilder(command), cluster);
 	}

@@ -2,7 +2,6 @@ package io.macula.gossip.compatibility;
 
 import java.io.File;
 import java.io.IOException;
-import java.lang.module.ModuleFinder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -76,21 +75,13 @@ class PackagingIntegrationTests {
 	}
 
 	@Test
-	void libraryModuleShouldExposeTheCoreAndAutoconfigureModulesTransitively() throws Exception {
+	void applicationShouldStartOnTheModulePath() throws Exception {
 		Path descriptor = Files.writeString(this.directory.resolve("module-info.java"),
-				"open module app { requires io.macula.gossip; }");
+				"open module app { requires io.macula.gossip.core; requires io.macula.gossip.autoconfigure; }");
 		String modulePath = jars(BOOT + "|" + LIBRARY);
 		compile(APPLICATION, "-p", modulePath, descriptor.toString());
 		assertStarts("none", "-p", withProgram(modulePath), "--add-modules", "ALL-DEFAULT,ALL-MODULE-PATH", "-m",
 				"app/app.Main");
-		// Maven builds an application's module path from 'requires' directives. The
-		// library's module must therefore require the core and autoconfigure modules.
-		assertThat(ModuleFinder.of(files(LIBRARY).toArray(Path[]::new))
-			.find("io.macula.gossip")
-			.orElseThrow()
-			.descriptor()
-			.requires()).map(Object::toString)
-			.contains("transitive io.macula.gossip.core", "transitive io.macula.gossip.autoconfigure");
 	}
 
 	@Test

@@ -1,5 +1,6 @@
 package io.macula.gossip.compatibility;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -8,16 +9,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
+import io.macula.gossip.testing.Baseline;
 import io.macula.gossip.testing.HandoverLog;
 import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.Unix;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.util.StringUtils;
 
@@ -27,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests a rolling upgrade from the previous release (the baseline). Five instances are
  * replaced one at a time, while a cron job runs every second.
  */
-@Requires(Build.Baseline.class)
+@Requires(Baseline.class)
 @Requires(Unix.class)
 @Timeout(480)
 class RollingUpgradeIntegrationTests {
@@ -70,6 +75,8 @@ class RollingUpgradeIntegrationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true, job.other", "true, job.zone", "false, job.zone" })
+	@Tag("slow")
+	@Tag("once")
 	void lateCronCallShouldNotRepeatTheRunOfAnotherRelease(boolean upgrade, String property) throws Exception {
 		String[] job = { "--job.cron=*/5 * * * * *", "--" + property + "=Pacific/Chatham", "--job.late=true" };
 		Node first = start(upgrade ? Build.BASELINE : Build.CURRENT, job);
@@ -79,6 +86,87 @@ class RollingUpgradeIntegrationTests {
 		first.terminate();
 		Awaitility.await().until(() -> !runs(second).isEmpty());
 		assertThat(runs(second).get(0)).isGreaterThanOrEqualTo(Collections.max(runs(first)) + 5);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void refusedBatchShouldBeReportedAndTheNextOneDelivered(boolean fromBaseline) throws Exception {
+		Node.Cluster open = new Node.Cluster(false);
+		String features = "--macula.gossip.cache.names=prices";
+		try (Node sender = Node.of(fromBaseline ? Build.BASELINE : Build.CURRENT, open, features);
+				Node receiver = Node.of(fromBaseline ? Build.CURRENT : Build.BASELINE, open, features,
+						"--distrust=true")) {
+			sender.awaitLinkWith(receiver);
+			assertThat(sender.get("/publish?text=first")).contains("delivered=[" + receiver.name() + "]");
+			receiver.get("/distrust?on=true");
+			assertThat(sender.get("/publish?text=refused")).contains("unreachable=[" + receiver.name() + "]");
+			assertThat(sender.get("/publish?text=refused")).contains("unreachable=[" + receiver.name() + "]");
+			receiver.get("/distrust?on=false");
+			assertThat(sender.get("/publish?text=next")).contains("delivered=[" + receiver.name() + "]");
+			Awaitility.await().until(() -> receiver.get("/received"), "next"::equals);
+		}
+	}
+
+	/**
+	 * The changelog's steps for an application that no longer starts as it is.
+	 */
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			secret=$KEY accepted-secrets=new      | secret=new accepted-secrets=$KEY
+			secret=/run/keys/a accepted-secrets=new | secret=new accepted-secrets=/run/keys/a
+			max-nodes=50                          | trust-open-cluster=false
+			max-nodes=50                          | secret=new distribution.accepted-cookies=macula
+			""")
+	@Tag("slow")
+	@Tag("once")
+	void upgradeStepShouldKeepOneLeader(String before, String after) throws Exception {
+		Node.Cluster open = new Node.Cluster(false);
+		for (Build build : List.of(Build.BASELINE, Build.CURRENT)) {
+			String settings = "leader.enabled=true failure-detection.probe-timeout=30s "
+					+ ((build != Build.CURRENT) ? before : after);
+			Node node = Node.of(build, open,
+					Stream.of(settings.split(" ")).map("--macula.gossip."::concat).toArray(String[]::new));
+			this.started.add(node);
+			this.running.add(node);
+			node.awaitStart();
+			assertThat(awaitLeader()).isSameAs(this.started.get(0));
+		}
+		this.running.remove(0).terminate();
+		assertThat(awaitLeader()).isSameAs(this.started.get(1));
+	}
+
+	@Test
+	@Tag("slow")
+	@Tag("once")
+	void leaderWithoutAJobShouldYieldOnceToABaselineNodeThatHasIt() throws Exception {
+		Node web = start(Build.CURRENT, "--job.cron=-");
+		Node worker = start(Build.BASELINE, "--job.cron=* * * * * *");
+		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> !runs(worker).isEmpty());
+		assertThat(awaitLeader()).isSameAs(worker);
+		assertThat(web.log() + worker.log()).containsOnlyOnce("Yielding leadership")
+			.doesNotContain("have both been leading");
+	}
+
+	@Test
+	@Tag("slow")
+	@Tag("once")
+	void evictionShouldReachACacheWithAWriterWithoutCallingIt() throws Exception {
+		List<String> options = List.of("-Dloader.path=target/classes,target/jcache");
+		String[] features = { "--macula.gossip.cache.names=prices", "--write-through=true" };
+		try (Node baseline = Node.of(Build.BASELINE, List.of(), options, this.cluster, features);
+				Node current = Node.of(Build.CURRENT, List.of(), options, this.cluster, features)) {
+			baseline.awaitLinkWith(current);
+			for (Node sender : List.of(baseline, current)) {
+				Node receiver = (sender != baseline) ? baseline : current;
+				String deletions = receiver.get("/deletions");
+				String cached = receiver.get("/fill");
+				assertThat(receiver.get("/fill")).isEqualTo(cached);
+				sender.get("/evict");
+				Awaitility.await().until(() -> !receiver.get("/fill").equals(cached));
+				assertThat(sender.get("/deletions")).isEqualTo("1");
+				assertThat(receiver.get("/deletions")).isEqualTo(deletions);
+			}
+		}
 	}
 
 	private static List<Long> runs(Node node) {

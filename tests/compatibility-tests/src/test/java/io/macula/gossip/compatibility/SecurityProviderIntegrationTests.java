@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -57,17 +58,36 @@ class SecurityProviderIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "bcprov-jdk18on,SSLv3", "bctls-jdk18on bcprov-jdk18on bcutil-jdk18on,SSLv3", "bc-fips,SSLv3",
-			"'',Ed25519", "'',TLSv1.3" })
-	void nodeShouldLinkWithoutEncryptionWhenItsJvmCannotEncrypt(String jars, String disabled) throws Exception {
-		try (Node limited = start(jars, disabled)) {
-			limited.awaitLinkWith(ordinary);
-			assertThat(limited.<Boolean>read(CLUSTER, "$.members[0].encrypted")).isFalse();
-			assertThat(List.of(limited.log(), limited.get(CLUSTER), limited.get("/actuator/gossipdashboard/data")))
-				.allSatisfy((text) -> assertThat(text).containsOnlyOnce(CANNOT_ENCRYPT)
-					.contains("ssl.bundle", "encryption=off", "emulate.oracle"));
-			assertThat(limited.<String>read("/actuator/health", "$.status")).isEqualTo("UP");
+	@ValueSource(strings = { "bcprov-jdk18on", "bctls-jdk18on bcprov-jdk18on bcutil-jdk18on" })
+	void whenBouncyCastleIsTheFirstProviderShouldEncryptLinks(String jars) throws Exception {
+		try (Node node = start(jars, "SSLv3")) {
+			node.awaitLinkWith(ordinary);
+			assertThat(node.<Boolean>read(CLUSTER, "$.members[0].encrypted")).isTrue();
+			assertThat(node.log()).doesNotContain(CANNOT_ENCRYPT);
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "bc-fips,SSLv3", "'',Ed25519", "'',TLSv1.3" })
+	void nodeThatCannotEncryptShouldNotLinkAndBeDown(String jars, String disabled) throws Exception {
+		try (Node limited = start(jars, disabled, "-Dmanagement.endpoint.health.status.http-mapping.down=200")) {
+			limited.awaitStart();
+			Awaitility.await()
+				.untilAsserted(
+						() -> assertThat(limited.<List<String>>read(CLUSTER, "$.members[*].lastError")).asString()
+							.contains(CANNOT_ENCRYPT));
+			assertThat(limited.get("/actuator/health/gossip")).contains("DOWN", CANNOT_ENCRYPT, "encryption=off");
+			assertThat(limited.log()).contains(CANNOT_ENCRYPT).doesNotContain(" is up");
 			assertThat(limited.log() + ordinary.log()).doesNotContain("this node's secret");
+		}
+	}
+
+	@Test
+	void nodeThatCannotEncryptShouldLinkInClearWithEncryptionOff() throws Exception {
+		try (Node node = start("", "TLSv1.3", "-Dmacula.gossip.distribution.encryption=off")) {
+			node.awaitLinkWith(ordinary);
+			assertThat(node.<Boolean>read(CLUSTER, "$.members[0].encrypted")).isFalse();
+			assertThat(node.<String>read("/actuator/health", "$.status")).isEqualTo("UP");
 		}
 	}
 

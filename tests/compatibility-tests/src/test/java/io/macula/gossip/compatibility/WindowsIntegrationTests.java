@@ -9,6 +9,7 @@ import java.util.Optional;
 
 import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Need;
+import io.macula.gossip.testing.Project;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("windows")
 class WindowsIntegrationTests {
 
-	private static final Path WINDOWS = Build.CACHE.resolve("windows");
+	private static final Path WINDOWS = Project.CACHE.resolve("windows");
 
 	private final String sample = Build.CURRENT.jar("sample-app").toString();
 

@@ -1,5 +1,6 @@
 package io.macula.gossip.sampletests;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -8,9 +9,12 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.sample.SampleApplication;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.test.GossipTestNetwork;
+import io.macula.gossip.testing.BeamNode;
 import io.macula.gossip.testing.Chromium;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Requires;
+import io.macula.gossip.testing.RequiresBeam;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -23,6 +27,12 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.security.config.Customizer;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.config.annotation.web.configuration.EnableWebSecurity;
+import org.springframework.security.core.userdetails.User;
+import org.springframework.security.provisioning.InMemoryUserDetailsManager;
+import org.springframework.security.web.SecurityFilterChain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,18 +73,115 @@ class DashboardTests {
 			assertThat(this.browser.text(row(name))).contains("sample", "1.0.0", "encrypted")
 				.containsPattern("leader\\s+\\d+ s");
 			assertThat(this.browser.text(row("page@127.0.0.1"))).contains("not ready").doesNotContain("leader");
+			assertThat(this.browser.text(row(name) + " [data-label=Starter]")).matches("\\d+\\.\\d+\\.\\d+.*");
+			this.browser.await("#ask-name").sendKeys(name, Keys.ENTER);
+			awaitText("#why", "It has been up");
 			victim.kill();
+			awaitText("#why", "It went down");
+			this.browser.await("#ask-name").clear();
 			awaitText("#missing [data-node='" + name + "']", "crashed or was killed");
 			assertThat(this.browser.text("#missing")).containsPattern("went down \\d+ s ago");
 		}
-		this.browser.tabTo("#ask-name");
-		this.browser.press("nobody@127.0.0.1", Keys.ENTER);
+		this.browser.await("#ask-name").sendKeys("nobody@127.0.0.1", Keys.ENTER);
 		awaitText("#why", "No announcement has arrived");
 		LinkedNodes.service(page).stop();
 		awaitText("#problems", "not running");
 		assertThat(this.browser.errors()).isEmpty();
 		page.close();
-		this.browser.await("#status[data-state=away]");
+		awaitText("#status[data-state=away]", " s old");
+		this.browser.await("#ask-name").sendKeys(Keys.ENTER);
+		awaitText("#why", "not responding");
+	}
+
+	@Test
+	void refusalShouldShowItsAgeAndLeaveThePageOnceItHasEnded() {
+		open(this.nodes.start("page", 0, "--macula.gossip.secret=right"));
+		ConfigurableApplicationContext wrong = this.nodes.start("wrong", 0, "--macula.gossip.secret=wrong");
+		awaitText("#missing", "s ago: the announcement was signed with a different secret");
+		this.browser.await("#ask-name").sendKeys("127.0.0.1", Keys.ENTER);
+		awaitText("#why", "were refused");
+		wrong.close();
+		Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+			assertThat(this.browser.text("#missing-summary")).isEqualTo("No node is missing.");
+			assertThat(this.browser.text("#why")).contains("not running").doesNotContain("were refused");
+		});
+	}
+
+	@Test
+	void crashShouldStayListedAndMatchTheFilterAfterTheNodeIsForgotten() throws Exception {
+		ConfigurableApplicationContext page = open(
+				this.nodes.start("page", 0, "--macula.gossip.failure-detection.forget-after=6s"));
+		String name = "victim@127.0.0.1";
+		List<String> arguments = new ArrayList<>(this.nodes.arguments(name));
+		arguments.add("--macula.gossip.metadata.zone=b");
+		try (SampleProcess victim = new SampleProcess(name, arguments)) {
+			this.browser.await(row(name) + "[data-state=ready]");
+			victim.kill();
+		}
+		Awaitility.await().until(() -> LinkedNodes.service(page).getNodes().isEmpty());
+		this.browser.await("#filter").sendKeys("zone=b");
+		Awaitility.await().during(Duration.ofSeconds(3)).until(() -> this.browser.text("#missing").contains(name));
+		assertThat(this.browser.text("#look-back")).contains("60 min");
+		this.browser.await("#filter").sendKeys("x");
+		awaitText("#missing-summary", "The filter hides 1");
+	}
+
+	@Test
+	void longNamesShouldStayReadable() {
+		open(this.nodes.start("page", 0, "--spring.application.name=" + "a".repeat(40),
+				"--macula.gossip.metadata." + "k".repeat(55) + "=a-short-value"));
+		this.browser.await("summary").click();
+		for (int width : List.of(1100, 360)) {
+			this.browser.resize(width, 800);
+			assertThat(
+					this.browser.eval("[...document.querySelectorAll('dd')].every((each) => each.offsetWidth > 150)"))
+				.isEqualTo(true);
+			assertThat(this.browser.eval(
+					"[...document.querySelectorAll('.scroll')].every((each) => each.scrollWidth <= each.clientWidth)"))
+				.isEqualTo(true);
+		}
+		assertThat(this.browser
+			.eval("getComputedStyle(document.querySelector('[data-label=Uptime]'), '::before').content")).asString()
+			.contains("Uptime");
+	}
+
+	@Test
+	void behindSpringSecurityShouldWorkAfterSigningInAndSayWhenTheSessionHasEnded() {
+		List<String> arguments = new ArrayList<>(this.nodes.arguments("page@127.0.0.1"));
+		arguments.add("--server.port=0");
+		try (ConfigurableApplicationContext page = new SpringApplicationBuilder(SampleApplication.class, Secured.class)
+			.run(arguments.toArray(String[]::new))) {
+			this.browser.open(LinkedNodes.address(page) + "actuator/gossipdashboard");
+			this.browser.await("#username").sendKeys("ops", Keys.TAB, "hush", Keys.ENTER);
+			awaitText(row("page@127.0.0.1"), "sample");
+			this.browser.run("fetch('/logout', { method: 'POST' })");
+			awaitText("#status", "Access was denied");
+		}
+	}
+
+	@Test
+	void nodeOnAnotherMachineShouldNotBeTrustedInAnOpenCluster() {
+		GossipTestNetwork network = new GossipTestNetwork();
+		try (ConfigurableApplicationContext page = new SpringApplicationBuilder(SampleApplication.class)
+			.initializers((context) -> context.getBeanFactory().registerSingleton("network", network))
+			.run("--server.port=0", "--server.address=127.0.0.1")) {
+			network.join("guest@10.0.0.9", "orders", Map.of());
+			open(page);
+			awaitText(row("guest@10.0.0.9"), "not trusted");
+			awaitText("#problems", "The cluster is open");
+		}
+	}
+
+	@Test
+	@RequiresBeam
+	void beamNodeShouldBeListedWithoutAVersionOfTheStarter() throws Exception {
+		open(this.nodes.start("page", 0));
+		try (BeamNode beam = BeamNode.start(this.nodes.epmdPort(), "-name", "prices@127.0.0.1")) {
+			assertThat(beam.eval("net_kernel:connect_node('page@127.0.0.1')")).isEqualTo("true");
+			awaitText(row("prices@127.0.0.1"), "in clear");
+			assertThat(this.browser.text(row("prices@127.0.0.1") + " [data-label=Starter]")).isEmpty();
+			assertThat(this.browser.errors()).isEmpty();
+		}
 	}
 
 	@Test
@@ -117,7 +224,8 @@ class DashboardTests {
 		open(this.nodes.start("page", 0));
 		String name = "<script>window.harmed=1</script>" + "-".repeat(200) + "@127.0.0.1";
 		this.nodes.startNamed(name, 0, "--macula.gossip.metadata.version=<img src=x onerror=window.harmed=2>",
-				"--macula.gossip.metadata.zone=<img src=x>", "--macula.gossip.metadata.user.password=hush",
+				"--macula.gossip.metadata.zone=<img src=x>", "--spring.application.name=<img src=x>",
+				"--sample.calls=sample", "--macula.gossip.metadata.user.password=hush",
 				"--macula.gossip.discovery.register=false");
 		this.browser.await("tr[data-state='out of rotation'] summary").click();
 		assertThat(this.browser.text("#instances")).contains(name, "<img src=x>", "user.password")
@@ -166,6 +274,24 @@ class DashboardTests {
 
 	private static String row(String name) {
 		return "#instances tr[data-node='" + name + "']";
+	}
+
+	@EnableWebSecurity
+	static class Secured {
+
+		@Bean
+		SecurityFilterChain security(HttpSecurity http) {
+			return http.authorizeHttpRequests((requests) -> requests.anyRequest().authenticated())
+				.formLogin(Customizer.withDefaults())
+				.csrf((csrf) -> csrf.disable())
+				.build();
+		}
+
+		@Bean
+		InMemoryUserDetailsManager users() {
+			return new InMemoryUserDetailsManager(User.withUsername("ops").password("{noop}hush").roles("OPS").build());
+		}
+
 	}
 
 	static class Audit {

@@ -16,8 +16,11 @@ import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
+import io.macula.gossip.testing.Baseline;
 import io.macula.gossip.testing.Project;
+import io.macula.gossip.testing.Requires;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,6 +102,7 @@ class DocumentedSnippetsTests {
 			import org.springframework.transaction.event.*;
 			import org.springframework.web.bind.annotation.*;
 			import org.springframework.web.client.*;
+			import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 			import static org.assertj.core.api.Assertions.assertThat;
 			""";
 
@@ -135,10 +139,21 @@ class DocumentedSnippetsTests {
 
 	@TestFactory
 	Stream<DynamicTest> everySnippetShouldCompile() throws IOException {
+		return compileSnippetsOf(Project.ROOT);
+	}
+
+	@TestFactory
+	@Requires(Baseline.class)
+	@Tag("once")
+	Stream<DynamicTest> everySnippetOfTheBaselineShouldCompile() throws IOException {
+		return compileSnippetsOf(Baseline.DIRECTORY);
+	}
+
+	private Stream<DynamicTest> compileSnippetsOf(Path checkout) throws IOException {
 		List<DynamicTest> tests = new ArrayList<>();
-		for (Path document : documents()) {
+		for (Path document : documents(checkout)) {
 			for (String snippet : snippets(document)) {
-				String name = Project.ROOT.relativize(document) + ": " + snippet.lines().limit(3).toList();
+				String name = checkout.relativize(document) + ": " + snippet.lines().limit(3).toList();
 				tests.add(DynamicTest.dynamicTest(name, () -> assertThat(problems(snippet)).isEmpty()));
 			}
 		}
@@ -173,7 +188,7 @@ class DocumentedSnippetsTests {
 		return (METHOD.matcher(snippet).lookingAt() ? METHODS : STATEMENTS).formatted(snippet);
 	}
 
-	private static List<String> snippets(Path document) throws IOException {
+	static List<String> snippets(Path document) throws IOException {
 		return SNIPPET.matcher(Files.readString(document))
 			.results()
 			.map((found) -> found.group(1))
@@ -181,10 +196,10 @@ class DocumentedSnippetsTests {
 			.toList();
 	}
 
-	private static List<Path> documents() throws IOException {
+	private static List<Path> documents(Path checkout) throws IOException {
 		List<Path> documents = new ArrayList<>();
-		documents.add(Project.ROOT.resolve("README.md"));
-		try (Stream<Path> files = Files.walk(Project.ROOT.resolve("docs"))) {
+		documents.add(checkout.resolve("README.md"));
+		try (Stream<Path> files = Files.walk(checkout.resolve("docs"))) {
 			files.filter((file) -> file.toString().endsWith(".md")).sorted().forEach(documents::add);
 		}
 		return documents;

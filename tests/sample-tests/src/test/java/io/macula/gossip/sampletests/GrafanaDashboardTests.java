@@ -105,10 +105,9 @@ class GrafanaDashboardTests {
 	}
 
 	@Test
-	void onlyTheDeprecatedJobTagShouldCollideWithAPrometheusLabel() {
-		assertThat(this.served).allSatisfy((meter, labels) -> assertThat(labels.keySet()).filteredOn(SCRAPED::contains)
-			.as(meter)
-			.isSubsetOf(meter.equals("macula_gossip_leader_runs_total") ? Set.of("job") : Set.of()));
+	void noTagShouldCollideWithAPrometheusLabel() {
+		assertThat(this.served)
+			.allSatisfy((meter, labels) -> assertThat(labels.keySet()).as(meter).doesNotContainAnyElementsOf(SCRAPED));
 	}
 
 	@Test

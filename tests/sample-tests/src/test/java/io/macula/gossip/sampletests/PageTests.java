@@ -63,13 +63,30 @@ class PageTests {
 		Awaitility.await().untilAsserted(() -> assertThat(LinkedNodes.price(first)).isNotEqualTo(cached));
 
 		first.close();
-		awaitText("#changes", "first@127.0.0.1 is down");
+		awaitText("#changes", "first@127.0.0.1 is down: it has stopped");
 		awaitText("#job", "The leader is " + MARKUP_NAME);
 		assertThat(this.browser.await("#dashboard").getDomProperty("href")).endsWith("/actuator/gossipdashboard");
 		assertThat(this.browser.errors()).isEmpty();
 
 		second.close();
 		awaitText("#members", "not available");
+	}
+
+	@Test
+	void pageShouldSendANoteOnceAndSayWhatIsWrong() {
+		ConfigurableApplicationContext page = this.nodes.start("page", 0, "--macula.gossip.leader.enabled=false");
+		this.browser.open(LinkedNodes.address(page));
+		awaitText("#job", "The leader is turned off");
+		this.browser.await("#note-text").sendKeys("Once");
+		this.browser.run("const button = document.querySelector('#note button'); button.click(); button.click()");
+		awaitText("#notes", "Once");
+		this.browser.await("#note-text").sendKeys("Next", Keys.ENTER);
+		awaitText("#notes", "Next");
+		assertThat(this.browser.text("#notes")).containsOnlyOnce("Once");
+		page.close();
+		this.browser.await("#evict").click();
+		awaitText("#evict-error", "not responding");
+		this.browser.awaitTrue("document.querySelector('#evict-error').textContent === ''");
 	}
 
 	private void awaitText(String selector, String text) {

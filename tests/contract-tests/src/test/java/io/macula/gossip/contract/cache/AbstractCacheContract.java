@@ -300,8 +300,7 @@ abstract class AbstractCacheContract {
 	@EnumSource(Store.class)
 	void manualShouldDescribeEachCacheStore(Store store) {
 		assertThat(Project.ROOT.resolve("docs/caches.md")).content(StandardCharsets.UTF_8)
-			.contains("| %s | %s | %s |".formatted(store.title,
-					(store == Store.CACHE2K) ? "Only by name" : "By name or by `*`",
+			.contains("| %s | %s | %s |".formatted(store.title, "By name or by `*`",
 					store.options.contains(Option.WRITER) ? "The entry; with a writer, all entries" : "The entry"));
 	}
 

@@ -67,10 +67,8 @@ class CacheAdviceContractTests {
 		String listener = ".*'listening' has an event listener.*ClusterCaches.*";
 		return Stream.of(row(JCacheUsers.class, "", jcache), row(JCacheUsers.class, "true", jcache),
 				row(JCacheUsers.class, "false"), row(OwnManagers.class, "", listener),
-				row(OwnManagers.class, "true", listener), row(OwnManagers.class, "false"),
-				row(TwoManagers.class, "", ".*\\[both].*'first'.*", ".*\\[both].*'second'.*"),
-				row(Dependents.class, "", ".*\\[injected] use.*broker.*clears and refills.*"),
-				row(WithoutAnnotations.class, "true"), row(ListsNoCache.class, "", listener),
+				row(OwnManagers.class, "true", listener), row(OwnManagers.class, "false"), row(TwoManagers.class, ""),
+				row(Dependents.class, ""), row(WithoutAnnotations.class, "true"), row(ListsNoCache.class, "", listener),
 				row(ListsNoCache.class, "true", listener), row(ListsNoCache.class, "false"));
 	}
 

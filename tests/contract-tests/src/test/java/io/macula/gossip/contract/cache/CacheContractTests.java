@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs {@link AbstractCacheContract} without {@code direct-evictions}.
+ * Runs {@link AbstractCacheContract} with {@code direct-evictions=false}.
  */
 class CacheContractTests extends AbstractCacheContract {
 
@@ -14,7 +14,7 @@ class CacheContractTests extends AbstractCacheContract {
 	}
 
 	@Test
-	void cacheManagersShouldNotBeWrappedByDefault() {
+	void cacheManagersShouldNotBeWrapped() {
 		assertThat(this.sender.managers).allSatisfy(
 				(subject, manager) -> assertThat(this.sender.context.getBean(subject.toString())).isSameAs(manager));
 	}

@@ -6,6 +6,10 @@ import java.net.URLClassLoader;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -13,7 +17,6 @@ import java.util.stream.Stream;
 
 import javax.cache.configuration.MutableConfiguration;
 
-import io.macula.gossip.actuate.GossipEndpoint;
 import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.Warnings;
@@ -79,27 +82,65 @@ class CacheSetupContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.cache.cache-names=prices", "spring.cache.type=caffeine",
-			"spring.main.lazy-initialization=true" })
-	void injectingACacheManagerShouldCauseAWarningAboutTheDirectEvictionsProperty(String property,
-			CapturedOutput output) {
-		ApplicationContext context = this.cluster.start(Users.class, ALL, property,
-				"management.endpoints.web.exposure.include=*");
-		assertThat(Warnings.in(output)).singleElement()
-			.asString()
-			.contains("[injected, provided]", "cache.direct-evictions");
-		assertThat(context.getBean(GossipEndpoint.class).cluster("default").warnings()).singleElement()
-			.asString()
-			.contains("[injected, provided]");
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { DIRECT, "macula.gossip.cache.direct-evictions=false", "spring.cache.type=none" })
-	void settingTheDirectEvictionsPropertyOrDisablingCachingShouldSilenceTheWarning(String property,
-			CapturedOutput output) {
+			"spring.main.lazy-initialization=true", "spring.cache.type=none" })
+	void directEvictionShouldBeSentByDefault(String property, CapturedOutput output) {
 		ApplicationContext context = this.cluster.start(Users.class, this.cluster::control, ALL, property);
 		prices(context).evict("a");
-		assertThat(Changes.sent(context)).isEqualTo(property.equals(DIRECT) ? 1 : 0);
+		assertThat(Changes.sent(context)).isOne();
 		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	@Test
+	void directEvictionShouldStayLocalIfTheUserSaysSo(CapturedOutput output) {
+		ApplicationContext context = this.cluster.start(Users.class, this.cluster::control, ALL,
+				"macula.gossip.cache.direct-evictions=false");
+		prices(context).evict("a");
+		assertThat(Changes.sent(context)).isZero();
+		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	@Test
+	void managerThatOnlyAnnotationsUseShouldNeedNoProxy(CapturedOutput output) {
+		start(new FinalManager(), PRICES);
+		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	@Test
+	void freshInstanceShouldClearTheCachesThatAnnotationsName() {
+		ApplicationContext receiver = this.cluster.start(Annotated.class, this.cluster::control, ALL);
+		prices(receiver).put("a", "old");
+		CacheManager fresh = this.cluster.start(Annotated.class, this.cluster::control, ALL)
+			.getBean(CacheManager.class);
+		fresh.getCacheNames().forEach((name) -> fresh.getCache(name).clear());
+		awaitEviction(receiver);
+	}
+
+	/**
+	 * The manager keeps its decorator only weakly, as one for a request would.
+	 */
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void storeShouldGetItsEvictionsAfterTheApplicationsDecoratorIsCollected(boolean knownStore) {
+		ConcurrentMap<Object, Object> store = knownStore ? new ConcurrentHashMap<>() : new ConcurrentSkipListMap<>();
+		ApplicationContext sender = start(new ConcurrentMapCacheManager(), PRICES);
+		ApplicationContext receiver = start(new WeakRouter(store), PRICES);
+		prices(receiver).put("a", "old");
+		System.gc();
+		prices(sender).evict("a");
+		this.cluster.settle();
+		Awaitility.await().until(store::isEmpty);
+	}
+
+	@Test
+	void evictionShouldReachAKeyWhoseClassesAnotherVersionHasRenamed() {
+		ApplicationContext sender = start(new ConcurrentMapCacheManager(), PRICES);
+		ApplicationContext receiver = start(new ConcurrentMapCacheManager(), PRICES);
+		prices(receiver).put(new Article("a", Size.LARGE), "old");
+		prices(receiver).put(new Article("b", Size.LARGE), "kept");
+		prices(sender).evict(new Product("a", Format.LARGE));
+		this.cluster.settle();
+		Awaitility.await().until(() -> prices(receiver).get(new Article("a", Size.LARGE)) == null);
+		assertThat(prices(receiver).get(new Article("b", Size.LARGE))).isNotNull();
 	}
 
 	static Stream<Named<UnaryOperator<CacheManager>>> outerManagers() {
@@ -150,7 +191,10 @@ class CacheSetupContractTests {
 	@MethodSource("unwrappable")
 	void starterShouldWarnWhenItCannotWrapACacheOrCacheManager(CacheManager manager, String subject, String reason,
 			CapturedOutput output) {
-		ApplicationContext context = start(manager, PRICES, DIRECT);
+		ApplicationContext context = this.cluster.start(Changes.class, (beans) -> {
+			beans.registerBean("own", CacheManager.class, () -> manager);
+			beans.registerBean(Injected.class);
+		}, PRICES);
 		assertThat(prices(context)).isSameAs(manager.getCache("prices"));
 		assertThat(Warnings.in(output)).filteredOn((line) -> !line.contains("Assuming"))
 			.singleElement()
@@ -393,6 +437,46 @@ class CacheSetupContractTests {
 			return new CaffeineCacheManager("prices");
 		}
 
+	}
+
+	@RequiredArgsConstructor
+	static class WeakRouter implements CacheManager {
+
+		private final ConcurrentMap<Object, Object> store;
+
+		private WeakReference<Cache> decorator = new WeakReference<>(null);
+
+		@Override
+		public Cache getCache(String name) {
+			Cache cache = Objects.requireNonNullElseGet(this.decorator.get(),
+					() -> new Traced(new ConcurrentMapCache(name, this.store, true)));
+			this.decorator = new WeakReference<>(cache);
+			return cache;
+		}
+
+		@Override
+		public Collection<String> getCacheNames() {
+			return List.of();
+		}
+
+	}
+
+	enum Size {
+
+		LARGE
+
+	}
+
+	enum Format {
+
+		LARGE
+
+	}
+
+	record Article(String name, Size size) {
+	}
+
+	record Product(String name, Format format) {
 	}
 
 	static class Uninjected {

@@ -12,7 +12,7 @@ import org.springframework.cache.CacheManager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs {@link AbstractCacheContract} with {@code direct-evictions=true}.
+ * Runs {@link AbstractCacheContract} at default settings.
  */
 class DirectCacheContractTests extends AbstractCacheContract {
 

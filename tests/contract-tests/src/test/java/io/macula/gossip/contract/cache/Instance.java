@@ -4,7 +4,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 import io.macula.gossip.contract.Cluster;
 
@@ -34,11 +33,6 @@ final class Instance {
 	 * because a cache's statistics can be registered with JMX only once.
 	 */
 	Instance(Cluster cluster, boolean direct, boolean statistics) {
-		String named = Subject.all(direct)
-			.stream()
-			.filter((subject) -> subject.store() == Store.CACHE2K)
-			.map(Subject::toString)
-			.collect(Collectors.joining(","));
 		this.context = cluster.start(Changes.class, (beans) -> {
 			cluster.control(beans);
 			beans.registerBean("markers", CacheManager.class, () -> new ConcurrentMapCacheManager("markers"));
@@ -49,7 +43,7 @@ final class Instance {
 						subject.store().create(subject.toString(), option, this.effects.get(subject), this.loader));
 				beans.registerBean(subject.toString(), CacheManager.class, () -> this.managers.get(subject));
 			}
-		}, "macula.gossip.cache.names=*," + named, "macula.gossip.cache.direct-evictions=" + (direct ? "true" : ""),
+		}, "macula.gossip.cache.names=*", "macula.gossip.cache.direct-evictions=" + (direct ? "" : "false"),
 				"management.metrics.enable.cache=false", "management.endpoints.web.exposure.include=caches");
 	}
 

@@ -1,58 +1,66 @@
 package io.macula.gossip.contract.cache;
 
+import java.util.List;
+import java.util.function.Consumer;
+
 import javax.cache.annotation.CacheDefaults;
+import javax.cache.annotation.CachePut;
 import javax.cache.annotation.CacheRemove;
 import javax.cache.annotation.CacheRemoveAll;
 import javax.cache.annotation.CacheResult;
+import javax.cache.annotation.CacheValue;
 
-import io.macula.gossip.actuate.GossipEndpoint;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.Warnings;
+import io.macula.gossip.testing.TestTransactions;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
-import org.springframework.context.ApplicationContext;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
+import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
+import org.springframework.context.support.GenericApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 /**
- * Tests caches that are changed through JCache annotations, such as {@code @CacheRemove}.
- * These annotations do not evict entries on other instances. The log and the Actuator
- * endpoint must point that out.
+ * Tests that JCache's annotations evict on the other instances, and that a fill does not.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class JCacheAnnotationTests {
 
 	@ParameterizedTest
-	@ValueSource(strings = { "*", "prices,rates" })
-	void starterShouldWarnThatJCacheAnnotationsSendNoEvictions(String names, CapturedOutput output) {
+	@CsvSource({ "*, simple, false", "prices, caffeine, false", "prices, caffeine, true" })
+	void changeShouldReachTheOtherInstance(String names, String type, boolean transactionAware, CapturedOutput output) {
 		try (Cluster cluster = Cluster.inMemory()) {
-			ApplicationContext context = cluster.start(Prices.class, "macula.gossip.cache.names=" + names,
-					"management.endpoints.web.exposure.include=gossip");
-			context.getBean(Prices.class).price("a");
-			context.getBean(Prices.class).rate("a");
-			assertThat(Warnings.in(output)).singleElement()
-				.asString()
-				.contains("'prices'", "@CacheRemove", "@CacheEvict");
-			assertThat(context.getBean(GossipEndpoint.class).cluster("default").caches()).extracting("name", "covered")
-				.containsExactlyInAnyOrder(tuple("prices", false), tuple("rates", true));
-		}
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "rates,simple", "*,none" })
-	void jcacheAnnotationsOnLocalOnlyOrDisabledCachesShouldCauseNoWarning(String names, String type,
-			CapturedOutput output) {
-		try (Cluster cluster = Cluster.inMemory()) {
-			cluster.start(Prices.class, "macula.gossip.cache.names=" + names, "spring.cache.type=" + type);
+			Consumer<GenericApplicationContext> beans = (context) -> {
+				cluster.control(context);
+				if (transactionAware) {
+					context.registerBean(CacheManager.class,
+							() -> new TransactionAwareCacheManagerProxy(context.getBean("inner", CacheManager.class)),
+							(bean) -> bean.setPrimary(true));
+					context.registerBean("inner", CacheManager.class, () -> new CaffeineCacheManager());
+				}
+			};
+			String[] properties = { "macula.gossip.cache.names=" + names, "spring.cache.type=" + type };
+			Prices sender = cluster.start(Prices.class, beans, properties).getBean(Prices.class);
+			Prices receiver = cluster.start(Prices.class, beans, properties).getBean(Prices.class);
+			for (Runnable change : List.<Runnable>of(() -> sender.remove("a"), sender::removeAll,
+					() -> sender.put("a", 1L))) {
+				long cached = receiver.price("a");
+				sender.price("a");
+				cluster.settle();
+				assertThat(receiver.price("a")).isEqualTo(cached);
+				TestTransactions.commit(change);
+				cluster.settle();
+				Awaitility.await().until(() -> receiver.price("a") != cached);
+			}
 			assertThat(Warnings.in(output)).isEmpty();
 		}
 	}
@@ -63,26 +71,20 @@ class JCacheAnnotationTests {
 	public static class Prices {
 
 		@CacheResult
-		public String price(String sku) {
-			return "1";
+		public long price(String sku) {
+			return System.nanoTime();
 		}
 
 		@CacheRemove
-		public void change(String sku) {
-		}
-
-		@CacheRemove(cacheName = "rates")
-		@CacheEvict("rates")
-		public void changeRate(String currency) {
+		public void remove(String sku) {
 		}
 
 		@CacheRemoveAll
-		public void changeAll() {
+		public void removeAll() {
 		}
 
-		@CacheResult(cacheName = "rates")
-		public String rate(String currency) {
-			return "1";
+		@CachePut
+		public void put(String sku, @CacheValue Long price) {
 		}
 
 	}

@@ -28,8 +28,8 @@ import org.springframework.context.ApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests credentials in metadata. The endpoint and {@code toString()} mask them, and keep
- * the rest. Accessors and JSON have the raw value.
+ * Tests credentials in metadata. The endpoint and {@code toString()} show a value only if
+ * it is plain. Accessors and JSON have the raw value.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MaskingContractTests {
@@ -47,30 +47,63 @@ class MaskingContractTests {
 		this.cluster.close();
 	}
 
-	/**
-	 * Angle brackets enclose what must be masked.
-	 */
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			user.password | <hush>
-			broker        | amqp://guest:<hush>@mq/
-			broker        | amqp://guest:<a;token=b>@mq;x
-			db            | jdbc:postgresql://db/shop?user=app&password=<x>&ssl=true
-			db            | jdbc:postgresql://db/shop?sslPassword=<a;b#$1>&ssl=true&PWD=<x>
-			db            | jdbc:sqlserver://db;password=<a&b>;encrypt=true
-			db            | jdbc:sqlserver://db:1433;user=app@shop;password=<p@ss>;encrypt=true
-			db            | jdbc:sqlserver://db; Password = <{a;b}};c}>;encrypt=true
-			hook          | https://app:<x>@example.org/?api_key=<x>&access-token=<eA==>
-			db            | jdbc:db2://db:50000/shop:password=<x>;user=app;
-			db            | jdbc:mysql://(host=db,password=<x>)/shop
-			db            | postgres://app:<123;a=b>@db/shop
-			note          | Forgot? Reset your password at level=2
-			hook          | https://example.org/?token=<x>#section
-			hook          | https://example.org/token?type=password&next=/secret
+			user.password | hush
+			db.pass       | hush
+			dbPass        | hush
+			DB_PASS       | hush
+			cookie        | hush
+			login         | admin:hush
+			broker        | amqp://guest:hush@mq/
+			broker        | amqp://guest:12/hush@mq/
+			db            | app/hush@db
+			db            | jdbc:oracle:thin:app/hush@db:1521/shop
+			db            | jdbc:postgresql://db/shop?user=app&password=hush&ssl=true
+			db            | jdbc:sqlserver://db; Password = {hush};encrypt=true
+			db            | jdbc:db2://db:50000/shop:password=hush;user=app;
+			db            | jdbc:mysql://(host=db,password=hush)/shop
+			db            | Server=db;Password=hush;
+			blob          | AccountName=shop;AccountKey=hush
+			blob          | https://example.org/file?sig=hush
+			repository    | https://hush@example.org/shop.git
+			header        | Bearer hush
+			header        | Basic YWRtaW46aHVzaA
+			note          | the password is hush
+			settings      | {"user":"app","pw":"hush"}
+			session       | eyJhbGciOiJIUzI1NiJ9.e30.c2ln
+			hook          | https://example.org/services/T000/B000/aB3dE6gH9jK2mN5pQ8sT1vW4
+			value         | 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
 			""")
-	void credentialShouldBeMaskedWhereItIsShown(String key, String value) {
-		String raw = value.replaceAll("[<>]", "");
-		String masked = value.replaceAll(" ?<.*?>", "******");
+	void possibleCredentialShouldBeMaskedWhole(String key, String value) {
+		assertShownAs(key, value, "******");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			zone      | eu-west-1a
+			team      | Z\u00FCrich (North), 2nd floor
+			bypass    | true
+			weight    | -0.5
+			version   | 1.4.0-RC1+build.7
+			commit    | 21ad03bf9f86d081884c7d659a2feaa0c55ad015
+			id        | 123e4567-e89b-12d3-a456-426614174000
+			image     | example.org/shop:1.25-alpine
+			built     | 2026-11-23T10:00:19.567+01:00
+			k8s.pod   | token-service-7d4b9c-x2x9k
+			brokers   | 10.0.0.7:9092,[fd00::7]:9092
+			address   | fe80:0:0:0:0:0:0:1%eth0
+			folder    | /var/lib/shop
+			folder    | C:\\Program Files\\Shop
+			docs      | https://example.org:8443/shop/v1/
+			db        | jdbc:postgresql://db/shop
+			empty     | ''
+			""")
+	void plainValueShouldBeShown(String key, String value) {
+		assertShownAs(key, value, value);
+	}
+
+	private void assertShownAs(String key, String raw, String masked) {
 		this.other.updateMetadata(Map.of(key, raw, ServiceMetadata.HTTP_PORT, "8080"));
 		GossipNode node = Cluster.service(this.context).getNodes().get(0);
 		ServiceInstance instance = this.context.getBean(DiscoveryClient.class).getInstances("db").get(0);
@@ -80,7 +113,8 @@ class MaskingContractTests {
 			.allSatisfy((shown) -> assertThat(shown.toString()).contains("db@127.0.0.1", key + "=" + masked));
 		assertThat(node.metadata()).containsEntry(key, raw);
 		assertThat(instance.getMetadata()).containsEntry(key, raw);
-		assertThat(this.context.getBean(GossipMessageConverter.class).write(node)).asString().contains(raw);
+		GossipMessageConverter json = this.context.getBean(GossipMessageConverter.class);
+		assertThat(json.read(json.write(node), Map.class)).asString().contains(raw);
 	}
 
 	@Test

@@ -102,11 +102,13 @@ class CertificateContractTests {
 	@ParameterizedTest
 	@CsvSource({ "-Djdk.tls.server.protocols=TLSv1.3, , TLSv1.3",
 			"-Djdk.tls.client.protocols=TLSv1.3, , TLSv1.2 TLSv1.3",
-			"-Djdk.tls.server.protocols=TLSv1.3, 'TLSv1.2,TLSv1.3', TLSv1.2 TLSv1.3" })
+			"-Djdk.tls.server.protocols=TLSv1.3, 'TLSv1.2,TLSv1.3', TLSv1.2 TLSv1.3",
+			"-Djdk.tls.server.protocols=TLSv1.3 -Djdk.tls.server.cipherSuites=TLS_AES_256_GCM_SHA384, 'TLSv1.2,TLSv1.3', TLSv1.3" })
 	void nodeShouldAcceptTheProtocolsOfAServer(String option, String enabled, String accepted) throws Exception {
 		int port = Loopback.freePort();
-		List<String> command = ChildProcess.java(option, SpringApplication.class.getName(),
+		List<String> command = ChildProcess.java(SpringApplication.class.getName(),
 				"--spring.main.sources=" + Node.class.getName());
+		command.addAll(1, List.of(option.split(" ")));
 		command.addAll(arguments(bundle(keystore("node", null))));
 		command.addAll(arguments("macula.gossip.interfaces=127.0.0.1", "macula.gossip.ttl=0",
 				"macula.gossip.port=" + Loopback.freePort(), "macula.gossip.distribution.port=" + port,

@@ -36,7 +36,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * explain the port conflict and how to fix it.
  */
 @Tag("slow")
-@Tag("gate")
 @ExtendWith(OutputCaptureExtension.class)
 class EpmdPortContractTests {
 

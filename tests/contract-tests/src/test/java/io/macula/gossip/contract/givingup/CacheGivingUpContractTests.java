@@ -104,6 +104,21 @@ class CacheGivingUpContractTests {
 
 	@ParameterizedTest
 	@EnumSource
+	void flushShouldBeReleasedWhileAnInstanceIsStuck(GivingUp way) {
+		Prices prices = plain.getBean(Prices.class);
+		CompletableFuture<String> load = prices.beginLoads();
+		Results.giveUp(way, prices.syncMono(new Sku("ink")));
+		ClusterCaches caches = direct.getBean(ClusterCaches.class);
+		caches.evict("prices", new Sku("ink"));
+		Results.giveUp(way, this.garbage.add(caches.flush()));
+		this.garbage.assertCollected();
+		load.complete("old");
+		cluster.settle();
+		assertThat(caches.flush()).succeedsWithin(Results.TIMEOUT).isEqualTo(List.of());
+	}
+
+	@ParameterizedTest
+	@EnumSource
 	void evictionShouldReachALoadThatItsCallerHasGivenUp(GivingUp way) {
 		Prices prices = plain.getBean(Prices.class);
 		CompletableFuture<String> load = prices.beginLoads();

@@ -1,14 +1,11 @@
 package io.macula.gossip.contract.injection;
 
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.macula.gossip.actuate.GossipEndpoint;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.Warnings;
 import io.macula.gossip.leader.LeaderOnly;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,10 +27,11 @@ import org.springframework.core.Ordered;
 import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * Tests a {@link LeaderOnly} bean that a post-processor needs. Either its task is skipped
- * on a follower, or a warning names the method and a fix that works.
+ * on a follower, or start-up fails and names the method and a fix that works.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class EarlyJobContractTests {
@@ -45,11 +43,12 @@ class EarlyJobContractTests {
 		this.cluster.close();
 	}
 
-	@Test
-	void beanThatAnOrderedPostProcessorNeedsShouldGetAWarning(CapturedOutput output) {
-		ApplicationContext context = start(Direct.class);
-		assertThat(Warnings.in(output)).singleElement().asString().contains("Migration.run", "ObjectProvider", "@Lazy");
-		assertThat(endpointWarnings(context)).singleElement().asString().contains("Migration.run");
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void beanThatAnOrderedPostProcessorNeedsShouldBeRefused(boolean circular, CapturedOutput output) {
+		assertThatException()
+			.isThrownBy(() -> start(Direct.class, "spring.main.allow-circular-references=" + circular));
+		assertThat(output).contains("APPLICATION FAILED TO START", "Migration.run", "ObjectProvider", "@Lazy");
 	}
 
 	@ParameterizedTest
@@ -81,12 +80,6 @@ class EarlyJobContractTests {
 		assertThat(Warnings.in(output)).isEmpty();
 	}
 
-	@Test
-	void withCircularReferencesABeanThatIsCreatedTooEarlyShouldStillGetAWarning(CapturedOutput output) {
-		start(Direct.class, "spring.main.allow-circular-references=true");
-		assertThat(Warnings.in(output)).singleElement().asString().contains("Migration.run");
-	}
-
 	/**
 	 * Start an instance that does not lead.
 	 */
@@ -96,10 +89,6 @@ class EarlyJobContractTests {
 			beans.registerBean(postProcessor);
 		}, StringUtils.concatenateStringArrays(properties, new String[] { "macula.gossip.leader.enabled=true",
 				"management.endpoints.web.exposure.include=gossip" }));
-	}
-
-	private static List<String> endpointWarnings(ApplicationContext context) {
-		return context.getBean(GossipEndpoint.class).gossip().clusters().get("default").warnings();
 	}
 
 	@EnableAutoConfiguration

@@ -1,5 +1,6 @@
 package io.macula.gossip.contract.injection;
 
+import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +49,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -63,14 +63,15 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.SpringProperties;
+import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * Tests that a bean or post-processor that needs a bean of the starter creates no
- * registry of the application, and a mapper only if the bean can use it at once. The
- * starter uses the mapper from its first message to its last, and the registry once it
+ * registry or mapper of the application. The mapper is looked up on first use, and at the
+ * latest when the node starts or the singletons exist. The registry is used once it
  * exists.
  */
 class InjectionContractTests {
@@ -81,8 +82,10 @@ class InjectionContractTests {
 	private static final Predicate<Object> REGISTRY = (bean) -> bean instanceof ObservationRegistry
 			|| bean instanceof MeterRegistry;
 
+	private static final String JACKSON_3_MAPPER = "tools.jackson.databind.json.JsonMapper";
+
 	private static final Predicate<Object> MAPPER = (bean) -> bean instanceof ObjectMapper
-			|| (bean != null && bean.getClass().getName().equals("tools.jackson.databind.json.JsonMapper"));
+			|| (bean != null && bean.getClass().getName().equals(JACKSON_3_MAPPER));
 
 	private static final Executor NEW_THREAD = (task) -> new Thread(task).start();
 
@@ -96,16 +99,10 @@ class InjectionContractTests {
 	@ParameterizedTest
 	@ValueSource(classes = { GossipClusterService.class, GossipClusterBuilder.class,
 			ReactiveClusterEventPublisher.class, ClusterCaches.class, Leadership.class, DiscoveryClient.class,
-			Registration.class, ServiceRegistry.class })
+			Registration.class, ServiceRegistry.class, GossipMessageConverter.class, ClusterEventPublisher.class,
+			ErlangRpc.class, PhoenixPubSub.class })
 	void postProcessorThatNeedsABeanShouldCreateNoRegistryOrMapper(Class<?> type) {
 		assertThat(createdFor(type, Shop.class, REGISTRY.or(MAPPER))).isEmpty();
-	}
-
-	@ParameterizedTest
-	@ValueSource(classes = { GossipMessageConverter.class, ClusterEventPublisher.class, ErlangRpc.class,
-			PhoenixPubSub.class })
-	void postProcessorThatNeedsAConvertingBeanShouldCreateNoRegistry(Class<?> type) {
-		assertThat(createdFor(type, Shop.class, REGISTRY)).isEmpty();
 	}
 
 	@Test
@@ -130,39 +127,42 @@ class InjectionContractTests {
 	}
 
 	/**
-	 * A mapper that another thread creates can miss modules, and then writes other
-	 * values.
+	 * A thread of the common pool has the system's class loader, with which the mapper of
+	 * a packaged application would miss its modules.
 	 */
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void mapperShouldBeCreatedOnTheStartUpThreadAlthoughAnotherPublishesFirst(boolean postProcessor) {
-		List<Thread> creators = new CopyOnWriteArrayList<>();
-		Consumer<ConfigurableListableBeanFactory> code = (beans) -> publishOnAnotherThread(
-				beans.getBean(ClusterEventPublisher.class));
-		this.cluster.start(Shop.class, (postProcessor ? Callers.inPostProcessor(code) : Callers.inBean(code))
-			.andThen((beans) -> beans.registerBean(GossipMessageConverter.class, () -> {
-				creators.add(Thread.currentThread());
-				return new Jackson2MessageConverter(null);
-			})));
-		assertThat(creators).containsExactly(Thread.currentThread());
+	@Test
+	void firstUseOnAnotherThreadShouldLookUpWithTheApplicationsClassLoader() {
+		List<ClassLoader> loaders = new CopyOnWriteArrayList<>();
+		ConfigurableApplicationContext context = this.cluster.start(Shop.class, Callers.inBean((beans) -> {
+			ClusterEventPublisher events = beans.getBean(ClusterEventPublisher.class);
+			assertThat(loaders).isEmpty();
+			runAndWait(() -> {
+				Thread.currentThread().setContextClassLoader(null);
+				events.publish(new Price("book"));
+				assertThat(Thread.currentThread().getContextClassLoader()).isNull();
+			}, NEW_THREAD);
+		}).andThen((beans) -> beans.registerBean(GossipMessageConverter.class, () -> {
+			loaders.add(Thread.currentThread().getContextClassLoader());
+			return Jackson2MessageConverter.of(() -> null);
+		})));
+		assertThat(loaders).containsExactly(context.getBeanFactory().getBeanClassLoader());
 	}
 
-	/**
-	 * The first attempt meets the configuration class in creation. A filter is created
-	 * under the bean factory's lock, so another thread could not create the mapper at
-	 * all.
-	 */
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void afterACycleHasEndedTheMapperShouldBeCreatedOnTheStartUpThread(boolean filter) {
-		Consumer<ListableBeanFactory> code = (beans) -> {
-			beans.getBean(ServiceInAField.class);
-			publishOnAnotherThread(beans.getBean(ClusterEventPublisher.class));
-		};
-		ApplicationContext context = this.cluster.start(ServiceInAField.class,
-				filter ? Callers.inFilter(code) : Callers.inBean(code::accept),
-				"spring.main.web-application-type=" + (filter ? "servlet" : "none"));
-		assertThat(context.getBean(ServiceInAField.class).creators).containsExactly(Thread.currentThread());
+	@Test
+	void startOfTheNodeShouldCreateTheMapper() {
+		this.cluster.start(Shop.class, Callers.inBean((beans) -> {
+			GossipClusterService service = beans.getBean(GossipClusterService.class);
+			assertThat(singletons(beans, MAPPER)).isEmpty();
+			service.start();
+			assertThat(singletons(beans, MAPPER)).isNotEmpty();
+		}));
+	}
+
+	@Test
+	void mapperShouldExistOnceTheSingletonsDoAlthoughItIsLazy() {
+		ConfigurableApplicationContext context = this.cluster.start(Shop.class, "spring.main.lazy-initialization=true",
+				"macula.gossip.auto-startup=false");
+		assertThat(singletons(context.getBeanFactory(), MAPPER)).isNotEmpty();
 	}
 
 	/**
@@ -244,23 +244,6 @@ class InjectionContractTests {
 				Callers.inBean((beans) -> beans.getBeanProvider(first).stream().toList())));
 	}
 
-	/**
-	 * Spring resolves this cycle only if it begins with the registry.
-	 */
-	@Test
-	void withCircularReferencesAMeterFilterShouldBeAbleToNeedTheRegistry() {
-		ApplicationContext context = this.cluster.start(Shop.class,
-				Callers.inBean((beans) -> beans.getBean(ClusterEventPublisher.class))
-					.andThen((beans) -> beans.registerBean(MeterFilter.class, () -> {
-						beans.getBean(MeterRegistry.class);
-						return MeterFilter.commonTags(List.of(Tag.of("shop", "books")));
-					})),
-				"spring.main.allow-circular-references=true");
-		context.getBean(ClusterEventPublisher.class).publish(new Price("book"));
-		assertThat(context.getBean(MeterRegistry.class).get("macula.gossip.event.publish").timer().getId().getTags())
-			.contains(Tag.of("shop", "books"));
-	}
-
 	@Test
 	void postProcessorThatPublishesAndStartsTheNodeShouldLeaveTheRegistryToSpringBoot() {
 		ApplicationContext receiver = this.cluster.start(Shop.class);
@@ -335,6 +318,7 @@ class InjectionContractTests {
 		this.cluster.start(Shop.class, Callers.inPostProcessor((beans) -> beans.getBean(GossipClusterService.class))
 			.andThen(Callers.inFilter((beans) -> {
 				GossipClusterService service = beans.getBean(GossipClusterService.class);
+				injectMapper(beans);
 				runAndWait(() -> {
 					service.start();
 					Awaitility.await().until(() -> service.getConnected().contains(other.getNodeName()));
@@ -438,14 +422,14 @@ class InjectionContractTests {
 	@ValueSource(classes = { Shop.class, Tagging.class })
 	void servletFilterShouldBeAbleToPublishOnAnotherThread(Class<?> application) {
 		ApplicationContext receiver = this.cluster.start(Shop.class);
-		ApplicationContext context = startWithFilter(application, InjectionContractTests::publishOnAnotherThread);
+		ApplicationContext context = startWithFilter(application, InjectionContractTests::injectMapperAndPublish);
 		assertReceived(receiver, "book");
 		assertObservationsBecomeMeters(context);
 	}
 
 	@Test
 	void eventThatAServletFilterPublishesOnAnotherThreadShouldBeObserved() {
-		ApplicationContext context = startWithFilter(Shop.class, InjectionContractTests::publishOnAnotherThread);
+		ApplicationContext context = startWithFilter(Shop.class, InjectionContractTests::injectMapperAndPublish);
 		assertThat(context.getBean(MeterRegistry.class).get("macula.gossip.event.publish").timer().count()).isOne();
 	}
 
@@ -454,7 +438,7 @@ class InjectionContractTests {
 	void postProcessorShouldBeAbleToPublishOnAnotherThread(Class<?> application) {
 		ApplicationContext receiver = this.cluster.start(Shop.class);
 		ApplicationContext context = this.cluster.start(application,
-				Callers.inPostProcessor((beans) -> publishOnAnotherThread(beans.getBean(ClusterEventPublisher.class))));
+				Callers.inPostProcessor(InjectionContractTests::injectMapperAndPublish));
 		assertReceived(receiver, "book");
 		assertObservationsBecomeMeters(context);
 	}
@@ -503,11 +487,28 @@ class InjectionContractTests {
 		assertReceived(receiver, "book");
 	}
 
+	/**
+	 * Follow the manual's advice for a bean that waits for another thread's send, which
+	 * could not create the mapper while this thread holds the bean factory's lock.
+	 */
+	private static void injectMapper(ListableBeanFactory beans) {
+		Class<?> mapper = ClassUtils.isPresent(JACKSON_3_MAPPER, null)
+				? ClassUtils.resolveClassName(JACKSON_3_MAPPER, null) : ObjectMapper.class;
+		beans.getBean(mapper);
+		beans.getBean(GossipMessageConverter.class);
+	}
+
+	private static void injectMapperAndPublish(ListableBeanFactory beans) {
+		injectMapper(beans);
+		publishOnAnotherThread(beans.getBean(ClusterEventPublisher.class));
+	}
+
 	private static void publishOnAnotherThread(ClusterEventPublisher events) {
 		runAndWait(() -> events.publish(new Price("book")), NEW_THREAD);
 	}
 
 	private static void publishToBilling(ConfigurableListableBeanFactory beans, Executor executor) {
+		injectMapper(beans);
 		ClusterEventPublisher events = beans.getBean(ClusterEventPublisher.class);
 		runAndWait(() -> events.publish(new Price("book"), EventTarget.application("billing")), executor);
 	}
@@ -520,14 +521,12 @@ class InjectionContractTests {
 	@ValueSource(classes = { Serializers.class, Signing.class })
 	void servletFilterShouldBeAbleToUseTheBeansThatTheConverterNeeds(Class<?> application) {
 		ApplicationContext receiver = this.cluster.start(Shop.class);
-		startWithFilter(application, (events) -> events.publish(new Price("book")));
+		startWithFilter(application, (beans) -> beans.getBean(ClusterEventPublisher.class).publish(new Price("book")));
 		assertReceived(receiver, "book from default");
 	}
 
-	private ApplicationContext startWithFilter(Class<?> application, Consumer<ClusterEventPublisher> init) {
-		return this.cluster.start(application,
-				Callers.inFilter((beans) -> init.accept(beans.getBean(ClusterEventPublisher.class))),
-				"spring.main.web-application-type=servlet");
+	private ApplicationContext startWithFilter(Class<?> application, Consumer<ListableBeanFactory> init) {
+		return this.cluster.start(application, Callers.inFilter(init), "spring.main.web-application-type=servlet");
 	}
 
 	@ParameterizedTest
@@ -536,7 +535,7 @@ class InjectionContractTests {
 		GossipClusterService service = Cluster.service(this.cluster.start(Shop.class,
 				(beans) -> Stream.of(name, "second")
 					.forEach((each) -> beans.registerBean(each, GossipMessageConverter.class,
-							() -> new Jackson2MessageConverter(null)))));
+							() -> Jackson2MessageConverter.of(() -> null)))));
 		Throwable failure = catchThrowable(
 				() -> service.getMessenger().send(service.getNodeName(), "nobody", new Price("book")));
 		assertThat(failure == null).as("the record can be sent (%s)", failure).isEqualTo(used);
@@ -616,31 +615,7 @@ class InjectionContractTests {
 
 		@Bean
 		GossipMessageConverter converter(ObjectMapper ownMapper) {
-			return new Jackson2MessageConverter(ownMapper);
-		}
-
-	}
-
-	@EnableAutoConfiguration
-	static class ServiceInAField {
-
-		private final List<Thread> creators = new CopyOnWriteArrayList<>();
-
-		@Autowired
-		GossipClusterService service;
-
-		@Bean
-		ObjectMapper ownMapper() {
-			this.creators.add(Thread.currentThread());
-			return new ObjectMapper();
-		}
-
-		/**
-		 * Spring Boot 4 would use Jackson 3 instead.
-		 */
-		@Bean
-		GossipMessageConverter converter(ObjectMapper ownMapper) {
-			return new Jackson2MessageConverter(ownMapper);
+			return Jackson2MessageConverter.of(() -> ownMapper);
 		}
 
 	}
@@ -650,7 +625,7 @@ class InjectionContractTests {
 
 		@Bean
 		GossipMessageConverter converter(GossipClusterService service, ClusterEventPublisher events) {
-			return new Jackson2MessageConverter(null) {
+			return new Delegating() {
 
 				@Override
 				public byte[] write(Object value) {
@@ -671,12 +646,27 @@ class InjectionContractTests {
 
 	}
 
-	static class ClosingConverter extends Jackson2MessageConverter implements DisposableBean {
+	static class Delegating implements GossipMessageConverter {
+
+		private final GossipMessageConverter json = Jackson2MessageConverter.of(() -> null);
+
+		@Override
+		public byte[] write(Object value) {
+			return this.json.write(value);
+		}
+
+		@Override
+		public Object read(byte[] json, Type type) {
+			return this.json.read(json, type);
+		}
+
+	}
+
+	static class ClosingConverter extends Delegating implements DisposableBean {
 
 		private final List<String> closed;
 
 		ClosingConverter(List<String> closed) {
-			super(null);
 			this.closed = closed;
 		}
 

@@ -21,7 +21,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.core.instrument.logging.LoggingMeterRegistry;
-import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import jakarta.servlet.ServletContext;
 import org.junit.jupiter.api.AfterEach;
@@ -57,8 +56,7 @@ import static org.mockito.Mockito.mock;
 
 /**
  * Tests that an application starts or fails as it does with stubs in place of the
- * starter's beans, and builds its own beans as often. Where it must differ, a warning has
- * the cause of a failure, and a cycle costs one more instance.
+ * starter's beans, and builds its own beans as often.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class StubContractTests {
@@ -80,8 +78,9 @@ class StubContractTests {
 	private final AtomicInteger built = new AtomicInteger();
 
 	@AfterEach
-	void close() {
+	void close(CapturedOutput output) {
 		this.cluster.close();
+		assertThat(Warnings.in(output)).isEmpty();
 	}
 
 	@Test
@@ -162,26 +161,22 @@ class StubContractTests {
 
 	@ParameterizedTest
 	@CsvSource({ "false, false", "true, false", "false, true" })
-	void serializerThatGetsOurBeanThroughAFieldShouldBeBuiltAtMostTwice(boolean postProcessor, boolean circular,
-			CapturedOutput output) {
-		Consumer<GenericApplicationContext> application = needs(ClusterEventPublisher.class, postProcessor)
-			.andThen((beans) -> Modules.registerWithField(beans, this.built));
-		String mode = "spring.main.allow-circular-references=" + circular;
-		assertThat(withStubs(application, (context) -> STARTED, mode)).isEqualTo(new Outcome(STARTED, 1));
-		assertThat(withStarter(application, (context) -> STARTED, mode)).isEqualTo(new Outcome(STARTED, 2));
-		assertThat(Warnings.in(output)).isEmpty();
+	void serializerThatGetsOurBeanThroughAFieldShouldBeBuiltOnce(boolean postProcessor, boolean circular) {
+		Outcome outcome = assertAsWithStubs(
+				needs(ClusterEventPublisher.class, postProcessor)
+					.andThen((beans) -> Modules.registerWithField(beans, this.built)),
+				(context) -> STARTED, "spring.main.allow-circular-references=" + circular);
+		assertThat(outcome).isEqualTo(new Outcome(STARTED, 1));
 	}
 
 	@Test
-	void serializerThatNeedsTwoOfOurBeansShouldBeBuiltOnceMoreForEach(CapturedOutput output) {
+	void serializerThatNeedsTwoOfOurBeansShouldBeBuiltOnce() {
 		Consumer<GenericApplicationContext> application = Callers.inBean(StubContractTests::getServiceAndPublisher)
 			.andThen((beans) -> Modules.register(beans, () -> {
 				this.built.incrementAndGet();
 				getServiceAndPublisher(beans);
 			}));
-		assertThat(withStubs(application, (context) -> STARTED)).isEqualTo(new Outcome(STARTED, 1));
-		assertThat(withStarter(application, (context) -> STARTED)).isEqualTo(new Outcome(STARTED, 3));
-		assertThat(Warnings.in(output)).isEmpty();
+		assertThat(assertAsWithStubs(application)).isEqualTo(new Outcome(STARTED, 1));
 	}
 
 	private static void getServiceAndPublisher(BeanFactory beans) {
@@ -198,34 +193,41 @@ class StubContractTests {
 	}
 
 	@Test
-	void withCircularReferencesAFailureOfTheMapperShouldBeLoggedOnce(CapturedOutput output) {
-		assertThat(withStarter(NEEDS_PUBLISHER.andThen((beans) -> Modules.register(beans, this::timeOutTwice)),
+	void withCircularReferencesAFailureOfTheMapperShouldNotBeRetried() {
+		assertThat(assertAsWithStubs(NEEDS_PUBLISHER.andThen(this::failsOnce), (context) -> STARTED, CIRCULAR))
+			.isEqualTo(new Outcome("Half of the rows are seeded", 1));
+	}
+
+	@Test
+	void withCircularReferencesAFailureOfTheRegistryShouldNotBeRetried() {
+		assertThat(assertAsWithStubs(NEEDS_PUBLISHER.andThen(meterFilter((beans) -> timeOut())), (context) -> STARTED,
+				CIRCULAR))
+			.isEqualTo(new Outcome("Timed out", 1));
+	}
+
+	@Test
+	void withCircularReferencesAMeterFilterShouldBeAbleToNeedOurBeans() {
+		assertThat(assertAsWithStubs(NEEDS_PUBLISHER.andThen(meterFilter(StubContractTests::clusterName)),
 				(context) -> STARTED, CIRCULAR)
 			.result()).isEqualTo(STARTED);
-		assertWarnedOnce(output, "mapper", "Timed out");
 	}
 
+	/**
+	 * Spring resolves this cycle only if it begins with the registry.
+	 */
 	@Test
-	void withCircularReferencesAFailureOfTheRegistryShouldBeLoggedOnce(CapturedOutput output) {
-		assertThat(withStarter(NEEDS_PUBLISHER.andThen(meterFilter((beans) -> timeOutTwice())), (context) -> STARTED,
-				CIRCULAR)
-			.result()).isEqualTo(STARTED);
-		assertWarnedOnce(output, ObservationRegistry.class.getSimpleName(), "Timed out");
-	}
-
-	@Test
-	void withCircularReferencesACycleOfTheRegistryShouldNotBeLogged(CapturedOutput output) {
-		assertAsWithStubs(NEEDS_PUBLISHER.andThen(meterFilter(StubContractTests::clusterName)), (context) -> STARTED,
-				CIRCULAR);
-		assertThat(Warnings.in(output)).isEmpty();
+	void withCircularReferencesAMeterFilterThatNeedsTheRegistryShouldNotDependOnOurBean() {
+		assertAsWithStubs(NEEDS_PUBLISHER.andThen(meterFilter((beans) -> {
+			beans.getBean(MeterRegistry.class);
+			return "books";
+		})), (context) -> STARTED, CIRCULAR);
 	}
 
 	@ParameterizedTest
 	@ValueSource(classes = { GossipClusterService.class, ClusterEventPublisher.class })
-	void whenAPostProcessorNeedsOurBeanAFailureOfTheMapperShouldBeLogged(Class<?> type, CapturedOutput output) {
-		assertThat(withStarter(needs(type, true).andThen(this::failsOnce), (context) -> STARTED).result())
-			.isEqualTo(STARTED);
-		assertWarnedOnce(output, "mapper", "Half of the rows are seeded");
+	void whenAPostProcessorNeedsOurBeanAFailureOfTheMapperShouldNotBeRetried(Class<?> type) {
+		assertThat(assertAsWithStubs(needs(type, true).andThen(this::failsOnce)))
+			.isEqualTo(new Outcome("Half of the rows are seeded", 1));
 	}
 
 	/**
@@ -235,46 +237,37 @@ class StubContractTests {
 	@CsvSource({ "io.macula.gossip.GossipClusterService, jakarta.servlet.ServletContext",
 			"io.macula.gossip.event.ClusterEventPublisher, jakarta.servlet.ServletContext",
 			"io.macula.gossip.event.ClusterEventPublisher, org.springframework.context.MessageSource" })
-	void whenAPostProcessorNeedsOurBeanASerializerShouldBeAbleToNeedABeanOfTheContext(Class<?> ours, Class<?> needed,
-			CapturedOutput output) {
+	void whenAPostProcessorNeedsOurBeanASerializerShouldBeAbleToNeedABeanOfTheContext(Class<?> ours, Class<?> needed) {
 		Outcome outcome = assertAsWithStubs(
 				needs(ours, true).andThen((beans) -> Modules.register(beans, () -> beans.getBean(needed))),
 				(context) -> STARTED, SERVLET);
 		assertThat(outcome.result()).isEqualTo(STARTED);
-		assertWarnedOnce(output, "mapper", needed.getName());
 	}
 
 	@Test
-	void whenAPostProcessorNeedsOurBeanASerializerShouldBeAbleToReadAMessage(CapturedOutput output) {
+	void whenAPostProcessorNeedsOurBeanASerializerShouldBeAbleToReadAMessage() {
 		Outcome outcome = assertAsWithStubs(needs(ClusterEventPublisher.class, true)
 			.andThen((beans) -> Modules.register(beans, () -> beans.getMessage("unit", null, "EUR", Locale.ROOT))));
 		assertThat(outcome.result()).isEqualTo(STARTED);
-		assertWarnedOnce(output, "mapper", "MessageSource not initialized");
 	}
 
 	@Test
-	void whenTheWebServersCustomizerNeedsOurBeanASerializerShouldBeAbleToNeedTheServletContext(CapturedOutput output) {
+	void whenTheWebServersCustomizerNeedsOurBeanASerializerShouldBeAbleToNeedTheServletContext() {
 		Outcome outcome = assertAsWithStubs((beans) -> {
 			beans.registerBean(ServerCustomizer.class);
 			Modules.register(beans, () -> ((WebApplicationContext) beans).getServletContext().getContextPath());
 		}, (context) -> STARTED, SERVLET);
 		assertThat(outcome.result()).isEqualTo(STARTED);
-		assertWarnedOnce(output, "mapper", NullPointerException.class.getName());
 	}
 
 	@ParameterizedTest
 	@ValueSource(classes = { ServletContext.class, MessageSource.class })
-	void whenAPostProcessorNeedsOurBeanLazilyASerializerShouldGetNoWarning(Class<?> needed, CapturedOutput output) {
+	void whenAPostProcessorNeedsOurBeanLazilyASerializerShouldGetNoWarning(Class<?> needed) {
 		Outcome outcome = assertAsWithStubs(
 				Callers.inPostProcessor((beans) -> beans.getBeanProvider(ClusterEventPublisher.class))
 					.andThen((beans) -> Modules.register(beans, () -> beans.getBean(needed))),
 				(context) -> STARTED, SERVLET);
 		assertThat(outcome.result()).isEqualTo(STARTED);
-		assertThat(Warnings.in(output)).isEmpty();
-	}
-
-	private static void assertWarnedOnce(CapturedOutput output, String subject, String cause) {
-		assertThat(Warnings.in(output)).singleElement().asString().contains(subject, cause);
 	}
 
 	private static Consumer<GenericApplicationContext> needs(Class<?> type, boolean postProcessor) {
@@ -293,10 +286,6 @@ class StubContractTests {
 	private String timeOut() {
 		this.built.incrementAndGet();
 		throw new IllegalStateException("Timed out");
-	}
-
-	private String timeOutTwice() {
-		return (this.built.get() < 2) ? timeOut() : "north";
 	}
 
 	private static String clusterName(BeanFactory beans) {

@@ -14,21 +14,23 @@ import io.macula.gossip.json.Jackson2MessageConverter;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.support.PropertySourcesPlaceholderConfigurer;
+import org.springframework.core.Ordered;
+import org.springframework.core.PriorityOrdered;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,37 +38,63 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that the starter's beans exist when the application needs the service before
  * Spring Boot binds properties, or defines the service itself.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class WiringContractTests {
-
-	private static final String WARNING = "The macula.gossip properties are ignored";
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class, GossipBeamAutoConfiguration.class,
 				GossipEventAutoConfiguration.class))
-		.withBean(GossipMessageConverter.class, () -> new Jackson2MessageConverter(null))
+		.withBean(GossipMessageConverter.class, () -> Jackson2MessageConverter.of(() -> null))
 		.withBean(GossipClusterBuilderCustomizer.class, () -> (builder) -> builder.standalone(true));
 
 	@ParameterizedTest
-	@CsvSource({ "macula.gossip.ttl=2, true", "macula.gossip.enabled=true, false",
-			"spring.application.name=shop, false" })
-	void serviceThatIsNeededBeforeBindingShouldStartAndWarnOfIgnoredProperties(String property, boolean warns,
-			CapturedOutput output) {
-		assertStarts(neededBeforeBinding().withPropertyValues(property));
-		assertThat(output.getAll().contains(WARNING)).as("the warning").isEqualTo(warns);
+	@ValueSource(booleans = { true, false })
+	void serviceThatIsNeededBeforeBindingShouldHaveItsSecret(boolean factory) {
+		try (Cluster cluster = Cluster.onLoopback()) {
+			cluster.start(Shop.class);
+			ApplicationContext early = cluster.start(Shop.class, (beans) -> {
+				if (factory) {
+					beans.registerBean(BeanFactoryPostProcessor.class,
+							() -> (all) -> all.getBean(GossipClusterService.class));
+				}
+				else {
+					beans.registerBean(First.class, () -> new First(beans.getBean(GossipClusterService.class)));
+				}
+			}, "macula.gossip.metadata.zone=north");
+			assertThat(Cluster.service(early).getConnected()).hasSize(1);
+			assertThat(early.getBean(GossipProperties.class).getMetadata()).containsEntry("zone", "north");
+		}
 	}
 
 	@Test
-	void serviceThatIsNeededBeforeBindingShouldNotWarnOfTheApplicationsOwnPropertiesBean(CapturedOutput output) {
+	void serviceThatIsNeededBeforeBindingShouldReportAnInvalidProperty() {
+		neededBeforeBinding().withPropertyValues("macula.gossip.ttl=${UNSET}")
+			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining("'UNSET'"));
+	}
+
+	@Test
+	void serviceThatARegistryPostProcessorNeedsShouldHaveItsProperties() {
+		this.runner.withUserConfiguration(RegistryProcessor.class)
+			.withPropertyValues("macula.gossip.ttl=2")
+			.run((context) -> assertThat(context.getBean(GossipProperties.class).getTtl()).isEqualTo(2));
+	}
+
+	@Test
+	void serviceThatIsNeededBeforeBindingShouldSeeTheApplicationsPlaceholders() {
+		neededBeforeBinding().withPropertyValues("macula.gossip.metadata.zone=${my.zone}")
+			.withBean(PropertySourcesPlaceholderConfigurer.class, () -> {
+				PropertySourcesPlaceholderConfigurer configurer = new PropertySourcesPlaceholderConfigurer();
+				configurer
+					.setProperties(StringUtils.splitArrayElementsIntoProperties(new String[] { "my.zone=north" }, "="));
+				return configurer;
+			})
+			.run((context) -> assertThat(context.getBean(GossipProperties.class).getMetadata()).containsEntry("zone",
+					"north"));
+	}
+
+	@Test
+	void serviceThatIsNeededBeforeBindingShouldStartWithTheApplicationsOwnPropertiesBean() {
 		assertStarts(neededBeforeBinding().withPropertyValues("macula.gossip.ttl=2")
 			.withBean("own", GossipProperties.class, GossipProperties::new, (bean) -> bean.setPrimary(true)));
-		assertThat(output).doesNotContain(WARNING);
-	}
-
-	@Test
-	void serviceThatIsNeededAfterBindingShouldNotWarn(CapturedOutput output) {
-		assertStarts(this.runner.withPropertyValues("macula.gossip.ttl=2"));
-		assertThat(output).doesNotContain(WARNING);
 	}
 
 	@ParameterizedTest
@@ -96,6 +124,24 @@ class WiringContractTests {
 
 	private static void assertStarts(ApplicationContextRunner application) {
 		application.run((context) -> assertThat(context.getBean(GossipClusterService.class).isRunning()).isTrue());
+	}
+
+	record First(GossipClusterService service) implements BeanPostProcessor, PriorityOrdered {
+
+		@Override
+		public int getOrder() {
+			return Ordered.HIGHEST_PRECEDENCE;
+		}
+
+	}
+
+	static class RegistryProcessor {
+
+		@Bean
+		static BeanDefinitionRegistryPostProcessor processor(GossipClusterService service) {
+			return (registry) -> assertThat(service.isRunning()).isFalse();
+		}
+
 	}
 
 	@AutoConfiguration(after = GossipBeamAutoConfiguration.class, before = GossipEventAutoConfiguration.class)

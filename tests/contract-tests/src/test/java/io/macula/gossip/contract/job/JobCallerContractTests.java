@@ -9,12 +9,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipEvent;
-import io.macula.gossip.GossipHandler;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
-import io.macula.gossip.actuate.GossipEndpoint;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.Warnings;
 import io.macula.gossip.leader.LeaderOnly;
@@ -41,14 +39,11 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
-import org.springframework.messaging.handler.annotation.MessageMapping;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
-import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.service.annotation.PostExchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -136,17 +131,6 @@ class JobCallerContractTests {
 		assertThat(output).doesNotContain("knew of no leader");
 	}
 
-	@Test
-	void starterShouldWarnWhenARequestHandlerOrMessageHandlerIsLeaderOnly(CapturedOutput output) {
-		ApplicationContext context = this.cluster.startCandidate(Application.class,
-				(beans) -> beans.registerBean("routed", Routed.class),
-				"management.endpoints.web.exposure.include=gossip");
-		assertThat(List.of(Warnings.in(output), context.getBean(GossipEndpoint.class).cluster("default").warnings()))
-			.allSatisfy((warnings) -> assertThat(warnings).allMatch((line) -> line.contains("isLeader()"))
-				.map((line) -> line.replaceFirst(".* routed\\.(\\w+).*", "$1"))
-				.containsExactlyInAnyOrder("message", "request", "exchange", "handler"));
-	}
-
 	/**
 	 * An instance skips a job's first run if it is not the leader yet. Once elected, it
 	 * runs the job to catch up. This test calls the job while that catch-up run is still
@@ -171,12 +155,6 @@ class JobCallerContractTests {
 		finally {
 			job.release();
 		}
-	}
-
-	@Test
-	void starterShouldWarnWhenALeaderOnlyListenerBypassesTheSpringProxy(CapturedOutput output) {
-		start(Bypassed.class);
-		assertThat(Warnings.in(output)).singleElement().asString().contains("onNodeDown", "@EventListener");
 	}
 
 	@Test
@@ -307,15 +285,6 @@ class JobCallerContractTests {
 
 	}
 
-	static class Bypassed extends Application implements GossipListener {
-
-		@Override
-		@LeaderOnly
-		public void onNodeDown(NodeDownEvent event) {
-		}
-
-	}
-
 	static class Held extends Application {
 
 		@Autowired
@@ -374,34 +343,6 @@ class JobCallerContractTests {
 
 		void release() {
 			this.released.complete(null);
-		}
-
-	}
-
-	static class Routed {
-
-		@LeaderOnly
-		@MessageMapping("orders")
-		void message() {
-		}
-
-		@LeaderOnly
-		@PostMapping
-		void request() {
-		}
-
-		@LeaderOnly
-		@PostExchange
-		void exchange() {
-		}
-
-		@LeaderOnly
-		@GossipHandler("orders")
-		void handler(String order) {
-		}
-
-		@LeaderOnly
-		void unrouted() {
 		}
 
 	}

@@ -25,6 +25,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -58,8 +59,10 @@ class JobReportContractTests {
 
 	@Test
 	void whenACallIsSkippedBeforeALeaderIsElectedShouldWarnOnce(CapturedOutput output) {
-		ApplicationContext context = this.cluster.start(Registered.class, "macula.gossip.leader.enabled=true",
+		ApplicationContext context = this.cluster.start(Application.class, "macula.gossip.leader.enabled=true",
 				"macula.gossip.leader.minimum-nodes=2");
+		context.getBean(Jobs.class).run(() -> {
+		});
 		Awaitility.await().until(() -> !Warnings.in(output).isEmpty());
 		context.getBean(Jobs.class).run(() -> {
 		});
@@ -77,8 +80,19 @@ class JobReportContractTests {
 		double before = skipped.count();
 		Awaitility.await().until(() -> skipped.count() > before + 25);
 		this.cluster.close();
-		assertThat(output).containsPattern("INFO.*knew of no leader");
 		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	@Test
+	void dailyTaskShouldRunOnceOnEachInstanceThatComesToLead() {
+		ConfigurableApplicationContext first = (ConfigurableApplicationContext) start(Registered.class);
+		Awaitility.await().until(() -> outcomes(first, "jobs.run(Runnable)").toList(), List.of(1.0, 0.0)::equals);
+		ApplicationContext second = start(Registered.class);
+		assertThat(outcomes(second, "jobs.run(Runnable)")).containsOnly(0.0);
+		first.close();
+		Awaitility.await()
+			.during(Duration.ofMillis(500))
+			.until(() -> outcomes(second, "jobs.run(Runnable)").toList(), List.of(1.0, 0.0)::equals);
 	}
 
 	@Test
@@ -126,7 +140,7 @@ class JobReportContractTests {
 		return Stream.of("success", "failure")
 			.map((outcome) -> context.getBean(MeterRegistry.class)
 				.get("macula.gossip.leader.runs")
-				.tags("method", job, "job", job, "outcome", outcome)
+				.tags("method", job, "outcome", outcome)
 				.functionCounter()
 				.count());
 	}

@@ -40,7 +40,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * until then. The application's task decorator and scheduling properties still apply.
  */
 @Tag("slow")
-@Tag("gate")
 class LongJobRecipeContractTests {
 
 	private static final String PHASE_TIMEOUT = "spring.lifecycle.timeout-per-shutdown-phase";

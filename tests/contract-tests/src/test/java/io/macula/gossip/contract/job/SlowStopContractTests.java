@@ -54,7 +54,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * the job outlasts the wait.
  */
 @Tag("slow")
-@Tag("gate")
 @ExtendWith(OutputCaptureExtension.class)
 class SlowStopContractTests {
 

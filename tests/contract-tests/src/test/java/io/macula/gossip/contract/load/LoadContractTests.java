@@ -16,6 +16,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +94,7 @@ class LoadContractTests {
 
 	@ParameterizedTest
 	@MethodSource("loads")
+	@Tag("slow")
 	void yieldShouldLeaveOneLeader(Load load, Side side) {
 		begin(load, side);
 		this.sender.leadership().yield();
@@ -104,6 +106,7 @@ class LoadContractTests {
 
 	@ParameterizedTest
 	@MethodSource("loads")
+	@Tag("slow")
 	void stopShouldLeaveAFreshCacheAndALeader(Load load, Side side) {
 		begin(load, side);
 		List<CompletableFuture<PublishResult>> results = publishAndEvict();
@@ -123,6 +126,7 @@ class LoadContractTests {
 
 	@ParameterizedTest
 	@MethodSource("loads")
+	@Tag("slow")
 	void joiningInstanceShouldGetAFreshCacheAndTheSameLeader(Load load, Side side) {
 		begin(load, side);
 		Instance joining = start();

@@ -63,12 +63,11 @@ class SettingAdviceContractTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "/run/secrets/hush", "/secrets/env=prod/hush", "file:hush.txt", "classpath:hush",
-			"C:\\ProgramData\\Secrets\\hush" })
-	void pathAsAKeyShouldGetTheRecipe(String path) {
-		KEYS.forEach((key) -> assertThat(warning(key, path)).contains(RECIPE));
-		warning("secret", path);
-		assertThat(this.secret).isEqualTo(path);
+	@ValueSource(strings = { "/run/secrets/hush", "file:hush.txt" })
+	void pathAsAnAcceptedKeyShouldGetAWarning(String path) {
+		KEYS.stream()
+			.filter((key) -> key.contains("accepted"))
+			.forEach((key) -> assertThat(warning(key, path)).contains("path of a file"));
 	}
 
 	@ParameterizedTest
@@ -90,8 +89,6 @@ class SettingAdviceContractTests {
 	void keyThatIsNotAsciiShouldGetAWarningAboutEncodings() {
 		KEYS.forEach(
 				(key) -> assertThat(warning(key, "hush\u00FC")).contains("encoding", "ASCII").doesNotContain("lost"));
-		assertThat(warning("secret", "hush\uFFFD")).contains("encoding", "characters were lost");
-		assertThat(this.secret).isEqualTo("hush\uFFFD");
 		assertThat(warnings("--macula.gossip.metadata.folder=/secrets/Z\u00FCrich")).isEmpty();
 	}
 

@@ -40,10 +40,9 @@ public final class Records {
 			.of(new ScalarKeys(Map.of(1L, new Text("a")), Map.of(new UUID(1, 2), 1L), Map.of(DayOfWeek.MONDAY, 1L))));
 		samples.add(Sample.of(new RecordKeys(Map.of(new Nested(null, null), 1))));
 		samples.add(Sample.of(new TextRecordKeys(Map.of(new Text("a"), 1))));
-		samples
-			.add(Sample.of(new Sets(Set.of("a", "b"), new TreeSet<>(Set.of("b", "a")), EnumSet.of(DayOfWeek.MONDAY))));
-		samples.add(new Sample(new OrderedSet(new LinkedHashSet<>(List.of("b", "a"))), new OrderedSet(Set.of("a", "b")),
-				"It loses its order"));
+		samples.add(Sample.of(new Sets(new LinkedHashSet<>(Set.of("a", "b")), new TreeSet<>(Set.of("b", "a")),
+				EnumSet.of(DayOfWeek.MONDAY))));
+		samples.add(Sample.of(new OrderedSet(new LinkedHashSet<>(List.of("b", "a")))));
 		samples.add(Sample.of(new LinkedSet(new LinkedHashSet<>(List.of("b", "a")))));
 		samples.add(Sample.of(new Optionals(Optional.of("a"), Optional.empty(), OptionalInt.of(1))));
 		samples.add(Sample.of(new Flags(true, true)));
@@ -56,6 +55,8 @@ public final class Records {
 		samples.add(Sample.of(new Wildcard(List.of(new Text("a")))));
 		samples.add(new Sample(new UntypedNumbers(Map.of("count", 1L, "price", new BigDecimal("1.50"))),
 				new UntypedNumbers(Map.of("count", 1, "price", 1.5)), "It loses its Java type"));
+		samples.add(Sample
+			.of(new LongDecimal(Map.of("price", new BigDecimal("12345678901234567.891"), "rate", 0.1 + 0.2))));
 		samples.add(new Sample(new UntypedRecord(new Text("a")), new UntypedRecord(Map.of("text", "a")),
 				"It loses its Java type"));
 		samples.add(Sample.of(new Problem(ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, "a"))));
@@ -167,6 +168,10 @@ public final class Records {
 
 	@ClusterEvent("UntypedNumbers")
 	public record UntypedNumbers(Map<String, Object> details) {
+	}
+
+	@ClusterEvent("LongDecimal")
+	public record LongDecimal(Map<String, Object> details) {
 	}
 
 	@ClusterEvent("UntypedRecord")

@@ -90,10 +90,18 @@ public class ValueApplication {
 			}
 			throw ex;
 		}
+		catch (IllegalArgumentException ex) {
+			return REFUSED;
+		}
 	}
 
 	private String asEvent(Sample sample, NodeName node, EventTarget application) {
-		this.events.publish(sample.value(), application);
+		try {
+			this.events.publish(sample.value(), application);
+		}
+		catch (IllegalArgumentException ex) {
+			return REFUSED;
+		}
 		this.events.publish(new End(1), application);
 		return this.cluster.getMessenger().call(node, "last-event", "", String.class, TIMEOUT).join();
 	}

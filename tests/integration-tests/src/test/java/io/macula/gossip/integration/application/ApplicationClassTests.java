@@ -41,6 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.util.function.SingletonSupplier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,7 +54,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ApplicationClassTests {
 
 	static List<GossipMessageConverter> converters() {
-		return List.of(new JacksonMessageConverter(new JsonMapper()), new Jackson2MessageConverter(null));
+		return List.of(JacksonMessageConverter.of(SingletonSupplier.of(() -> new JsonMapper())),
+				Jackson2MessageConverter.of(() -> null));
 	}
 
 	@ParameterizedTest
@@ -114,7 +116,7 @@ class ApplicationClassTests {
 			context.getBean(GossipClusterService.class)
 				.getMessenger()
 				.send(Cluster.name(context), "invoices", List.of(new Invoice("a", true)));
-			assertThat(output.getOut()).contains("Built cannot be read", "Invoice.isPaid");
+			assertThat(output.getOut()).contains("Built cannot be read").doesNotContain("Invoice.isPaid");
 		}
 	}
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -44,25 +44,17 @@ class TenantCacheTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { Routing.class, Prefixing.class })
-	void evictionShouldRemoveATenantsEntryFromTheOtherInstance(Class<?> application) {
-		Rates first = start(application, "*").getBean(Rates.class);
-		Rates second = start(application, "*").getBean(Rates.class);
+	@CsvSource({ "false, *", "true, *", "true, rates" })
+	void evictionShouldRemoveATenantsEntryFromTheOtherInstance(boolean prefixing, String names) {
+		Class<?> application = prefixing ? Prefixing.class : Routing.class;
+		Rates first = start(application, names).getBean(Rates.class);
+		Rates second = start(application, names).getBean(Rates.class);
 		tenant.set("acme");
 		long cached = second.get("EUR");
 		System.gc();
 		assertThat(second.get("EUR")).isEqualTo(cached);
 		first.evict("EUR");
 		Awaitility.await().pollInSameThread().until(() -> second.get("EUR") != cached);
-	}
-
-	@Test
-	void cacheWithAPrefixedNameShouldBeReportedAsNotCoveredByClusterEviction(CapturedOutput output) {
-		Rates rates = start(Prefixing.class, "rates").getBean(Rates.class);
-		rates.get("EUR");
-		tenant.set("acme");
-		rates.evict("EUR");
-		assertThat(output.getOut()).containsOnlyOnce("The cache 'rates' is not covered").contains("tenant in the key");
 	}
 
 	@Test
@@ -78,7 +70,7 @@ class TenantCacheTests {
 		manager.getCache("direct");
 		IntStream.range(0, 5).forEach((read) -> context.getBean(BroadcastCaches.class).coverage());
 		assertThat(manager.getCacheNames()).hasSize(3);
-		assertThat(output.getOut()).containsOnlyOnce("changes cache names");
+		assertThat(output.getOut()).doesNotContain("changes cache names");
 	}
 
 	private ApplicationContext start(Class<?> application, String names) {

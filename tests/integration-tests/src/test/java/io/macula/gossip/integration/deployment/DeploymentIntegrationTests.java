@@ -19,6 +19,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -58,6 +59,8 @@ class DeploymentIntegrationTests {
 
 	private int version = 1;
 
+	private int minimumNodes = 2;
+
 	@ParameterizedTest
 	@ValueSource(ints = { 6, 1 })
 	@Timeout(value = 2, unit = TimeUnit.HOURS)
@@ -92,6 +95,33 @@ class DeploymentIntegrationTests {
 		}
 		finally {
 			System.out.println(this.history.counts());
+			this.history.processes().forEach(ShopProcess::close);
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, 2", "true, 1", "false, 1" })
+	@Timeout(300)
+	void hostThatIsCutOffShouldReleaseNobody(boolean leader, int minimumNodes) throws Exception {
+		this.schedulerThreads = 6;
+		this.minimumNodes = minimumNodes;
+		try (Lan hosts = new Lan(DATABASE_HOST); ChildProcess database = startDatabase(hosts)) {
+			this.lan = hosts;
+			database.awaitLine((line) -> line.contains("TCP server running"));
+			deploy();
+			int index = (leader() + (leader ? 0 : 1)) % INSTANCES;
+			ShopProcess cut = this.shops[index];
+			hosts.run("partition", index + 1, "1 2 3".replace(String.valueOf(index + 1), ""));
+			Awaitility.await().until(() -> cut.log().contains("it may be cut off"));
+			hold(RECOVERY);
+			hosts.run("heal");
+			awaitAgreement();
+			hold(RECOVERY.plusSeconds(2));
+			assertThat(cut.printed("released")).isEmpty();
+			assertThat(Stream.of(this.shops).flatMap((shop) -> shop.printed("released").stream()))
+				.containsExactly(cut.name());
+		}
+		finally {
 			this.history.processes().forEach(ShopProcess::close);
 		}
 	}
@@ -205,7 +235,8 @@ class DeploymentIntegrationTests {
 	}
 
 	private ShopProcess start(int index) {
-		this.shops[index] = new ShopProcess(this.lan, index + 1, DATABASE, this.version, this.schedulerThreads);
+		this.shops[index] = new ShopProcess(this.lan, index + 1, DATABASE, this.version, this.schedulerThreads,
+				this.minimumNodes);
 		this.history.started(this.shops[index]);
 		return this.shops[index];
 	}

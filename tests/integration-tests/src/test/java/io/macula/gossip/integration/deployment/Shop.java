@@ -12,6 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventEnvelope;
@@ -150,6 +151,12 @@ public class Shop {
 	@EventListener
 	void changed(ClusterEventEnvelope<PriceChanged> event) {
 		print("received " + event.getSender() + " " + event.getPayload().number());
+	}
+
+	@LeaderOnly
+	@EventListener
+	void release(NodeDownEvent event) {
+		print("released " + event.getNode().name());
 	}
 
 	@EventListener

@@ -21,7 +21,7 @@ final class ShopProcess extends ApplicationProcess {
 
 	private final long startedAt = System.nanoTime();
 
-	ShopProcess(Lan lan, int host, String database, int version, int schedulerThreads) {
+	ShopProcess(Lan lan, int host, String database, int version, int schedulerThreads, int minimumNodes) {
 		super(Stream
 			.concat(lan.command(host).stream(), ChildProcess
 				.java("-XX:+UseSerialGC", "-Xmx192m", Shop.class.getName(), "--spring.application.name=shop",
@@ -30,7 +30,7 @@ final class ShopProcess extends ApplicationProcess {
 						"--spring.datasource.url=" + database, "--spring.task.scheduling.pool.size=" + schedulerThreads,
 						"--spring.cloud.loadbalancer.retry.enabled=false", "--macula.gossip.secret=hush",
 						"--macula.gossip.drain.delay=500ms", "--macula.gossip.cache.names=prices",
-						"--macula.gossip.leader.enabled=true", "--macula.gossip.leader.minimum-nodes=2")
+						"--macula.gossip.leader.enabled=true", "--macula.gossip.leader.minimum-nodes=" + minimumNodes)
 				.stream())
 			.toList());
 	}

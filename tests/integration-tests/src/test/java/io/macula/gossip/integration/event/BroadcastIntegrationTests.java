@@ -60,7 +60,7 @@ class BroadcastIntegrationTests {
 	@Requires(Lan.Possible.class)
 	void whenClusterHasNoSecretShouldExchangeNoEventsWithAnotherMachine() throws Exception {
 		try (Lan lan = new Lan(2);
-				Instance careful = new Instance(lan.command(1), List.of());
+				Instance careful = new Instance(lan.command(1), List.of("macula.gossip.trust-open-cluster=false"));
 				Instance trusting = new Instance(lan.command(2), List.of("macula.gossip.trust-open-cluster=true"))) {
 			String name = careful.name();
 			trusting.awaitAnswer("members", 2);

@@ -166,16 +166,6 @@ class BusTests {
 		}
 	}
 
-	@Test
-	void autoConfigurationsShouldBackOffWhenExcludedByTheirFormerNames() {
-		String former = "io.macula.gossip.autoconfigure.event.Gossip";
-		ApplicationContext context = start("orders", "macula.gossip.cache.names=prices",
-				"spring.autoconfigure.exclude=" + former + "BusAutoConfiguration," + former + "CacheAutoConfiguration",
-				"spring.main.lazy-initialization=true");
-		assertThat(context.containsBean("gossipBusBridge")).isFalse();
-		assertThat(context.containsBean("gossipClusterCaches")).isFalse();
-	}
-
 	private static void sendDangerousEvents(ApplicationContext sender) {
 		BusBridge bridge = sender.getBean(BusBridge.class);
 		bridge.send(new EnvironmentChangeRemoteApplicationEvent(sender, id(sender), ALL, Map.of("colour", "red")));

@@ -50,12 +50,11 @@ class LeaderJobTests {
 	}
 
 	@Test
-	void newLeaderShouldRunEachSkippedJobExactlyOnce(CapturedOutput output) {
+	void newLeaderShouldRunEachSkippedJobExactlyOnce() {
 		ApplicationContext first = this.cluster.start("orders", Jobs.class, LEADER);
 		awaitRuns(first, "construct", "daily on scheduling-1", "ready", "runner");
 		assertThat(first.getBean(MeterRegistry.class).get("macula.gossip.leader.skipped").functionCounter().count())
 			.isEqualTo(4);
-		assertThat(output.getOut()).containsPattern("WARN.*no effect.*Jobs.construct");
 
 		ApplicationContext second = this.cluster.start("orders", Jobs.class, LEADER);
 		awaitRuns(second, "construct");
@@ -117,11 +116,10 @@ class LeaderJobTests {
 
 	@Test
 	void whenApplicationHasNoNameShouldWarnForEachFeatureThatNeedsTheName(CapturedOutput output) {
-		this.cluster
-			.start("", Jobs.class, LEADER, "macula.gossip.cache.names=*", "spring.main.web-application-type=servlet")
+		this.cluster.start("", Unnamed.class, "macula.gossip.cache.names=*", "spring.main.web-application-type=servlet")
 			.getBean(ClusterEventPublisher.class)
 			.publish(new Greeting("hello"));
-		for (String feature : List.of("leader", "evictions", "events", "discover")) {
+		for (String feature : List.of("evictions", "events", "discover")) {
 			assertThat(output.getOut()).containsPattern("WARN.*no name, so .*" + feature + ".*spring.application.name");
 		}
 	}
@@ -130,6 +128,11 @@ class LeaderJobTests {
 		Awaitility.await()
 			.during(Duration.ofMillis(500))
 			.untilAsserted(() -> assertThat(context.getBean(Jobs.class).runs()).containsExactlyInAnyOrder(runs));
+	}
+
+	@EnableAutoConfiguration
+	static class Unnamed {
+
 	}
 
 	@ClusterEvent("greeting")
@@ -150,7 +153,6 @@ class LeaderJobTests {
 			return this.runs;
 		}
 
-		@LeaderOnly
 		@PostConstruct
 		void construct() {
 			this.runs.add("construct");

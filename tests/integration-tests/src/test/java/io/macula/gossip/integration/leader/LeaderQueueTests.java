@@ -20,11 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -38,13 +35,13 @@ import org.springframework.jms.core.JmsTemplate;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * Tests the recipe in {@code docs/leader.md} for consuming a queue only on the leader,
  * with an embedded broker.
  */
 @Tag("slow")
-@ExtendWith(OutputCaptureExtension.class)
 class LeaderQueueTests {
 
 	private static final ActiveMQConnectionFactory CONNECTIONS = new ActiveMQConnectionFactory(
@@ -93,9 +90,10 @@ class LeaderQueueTests {
 	}
 
 	@Test
-	void whenAJmsListenerIsLeaderOnlyShouldWarnThatMessagesAreDropped(CapturedOutput output) {
-		this.cluster.start("orders", Skipping.class, ENABLED);
-		assertThat(output).containsPattern("WARN.*skip\\(int\\).*drops them.*container");
+	void jmsListenerThatIsLeaderOnlyShouldBeRefused() {
+		assertThatException().isThrownBy(() -> this.cluster.start("orders", Skipping.class, ENABLED))
+			.withStackTraceContaining("skip(int)")
+			.withStackTraceContaining("container");
 	}
 
 	private static void sendUntil(List<Integer> sent, BooleanSupplier done) {

@@ -161,7 +161,7 @@ class LeaderRuleTests {
 					"macula.gossip.interval=30s", "label=tool")
 			.close();
 		assertThat(runs).isEmpty();
-		assertThat(output.getOut()).containsPattern("WARN.*first.run\\(String\\[]\\).*remove @LeaderOnly");
+		assertThat(output.getOut()).containsPattern("WARN.*first.run\\(String\\[]\\).*SpringApplication.exit");
 	}
 
 	@Test

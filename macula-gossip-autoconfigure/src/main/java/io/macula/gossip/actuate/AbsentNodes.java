@@ -1,0 +1,106 @@
+package io.macula.gossip.actuate;
+
+import java.net.InetAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipNode;
+import io.macula.gossip.GossipRefusal;
+import io.macula.gossip.MaskedMetadata;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.service.diagnostics.Explanation;
+import io.macula.gossip.support.DepartedNode;
+import io.macula.gossip.support.ServiceInternals;
+
+/**
+ * Describes for the dashboard the nodes that are not up: the members, the recent
+ * departures and the refused senders.
+ */
+final class AbsentNodes {
+
+	private static final Duration LOOK_BACK = Duration.ofHours(1);
+
+	/**
+	 * Forged announcements can fill the table, and each explanation reads the status.
+	 */
+	private static final int MAX_LISTED = 300;
+
+	private AbsentNodes() {
+	}
+
+	static Map<String, Object> describe(GossipClusterService service) {
+		Map<Boolean, List<DepartedNode>> absent = find(service).stream()
+			.sorted(Comparator.comparing(DepartedNode::at).reversed())
+			.collect(Collectors.partitioningBy((each) -> ServiceInternals.of(service).hasLeft(each.node().name())));
+		List<DepartedNode> missing = absent.getOrDefault(false, List.of());
+		return Map.of("missingCount", missing.size(), "missing",
+				describe(missing, (each) -> String.join(" ", service.explain(each.node().name()))), "left",
+				describe(absent.getOrDefault(true, List.of()), (each) -> "Left at " + each.at() + "."), "refused",
+				refusals(service).map((refusal) -> Map.of("node", refusal.source().getHostAddress(), "why",
+						"Its datagrams are refused, last at %s: %s".formatted(refusal.lastAt(), refusal.explanation())))
+					.toList(),
+				"lookBack", LOOK_BACK.toMillis());
+	}
+
+	/**
+	 * Explain the nodes at an address, by which the page lists a refused sender.
+	 */
+	static List<String> explain(GossipClusterService service, InetAddress address, NodeName unknown) {
+		List<String> sentences = new ArrayList<>();
+		Stream.concat(service.getNodes().stream(), find(service).stream().map(DepartedNode::node))
+			.filter((node) -> node.address().equals(address))
+			.map(GossipNode::name)
+			.distinct()
+			.limit(MAX_LISTED)
+			.forEach((name) -> sentences.add(name + ": " + String.join(" ", service.explain(name))));
+		if (sentences.isEmpty()
+				|| service.getStatus().refusals().stream().anyMatch((refusal) -> refusal.source().equals(address))) {
+			sentences.addAll(service.explain(unknown));
+		}
+		return sentences;
+	}
+
+	private static Collection<DepartedNode> find(GossipClusterService service) {
+		Map<NodeName, DepartedNode> absent = new HashMap<>();
+		Instant oldest = Instant.now().minus(LOOK_BACK);
+		for (DepartedNode each : ServiceInternals.of(service).departures()) {
+			if (each.at().isAfter(oldest)) {
+				absent.put(each.node().name(), each);
+			}
+		}
+		for (GossipNode node : service.getNodes()) {
+			if (node.isConnected()) {
+				absent.remove(node.name());
+			}
+			else {
+				absent.putIfAbsent(node.name(), new DepartedNode(node, node.lastHeardAt()));
+			}
+		}
+		return absent.values();
+	}
+
+	private static Stream<GossipRefusal> refusals(GossipClusterService service) {
+		return service.getStatus().refusals().stream().filter(Explanation::isCurrent);
+	}
+
+	private static List<Map<String, Object>> describe(List<DepartedNode> nodes, Function<DepartedNode, String> why) {
+		return nodes.stream()
+			.limit(MAX_LISTED)
+			.map((each) -> Map.<String, Object>of("node", each.node().name().value(), "application",
+					Objects.toString(each.node().application(), ""), "metadata",
+					MaskedMetadata.of(each.node().metadata()), "why", why.apply(each)))
+			.toList();
+	}
+
+}

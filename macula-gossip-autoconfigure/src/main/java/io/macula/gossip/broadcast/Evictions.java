@@ -1,0 +1,49 @@
+package io.macula.gossip.broadcast;
+
+import io.macula.gossip.NodeName;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cache evictions that an event must not overtake. Thread-safe.
+ */
+public interface Evictions {
+
+	/**
+	 * Return the instances that get them.
+	 */
+	Audience audience();
+
+	/**
+	 * Make and send now what this thread's cached methods and transaction will evict when
+	 * they end.
+	 */
+	void sendOwed();
+
+	/**
+	 * Return where events wait for a cached method on this thread whose key depends on
+	 * its result, if there is one.
+	 */
+	@Nullable DeferredSends awaitingResult();
+
+	/**
+	 * Return how many have been sent.
+	 */
+	long count();
+
+	/**
+	 * Return the position after those that have been sent.
+	 */
+	Position position();
+
+	/**
+	 * Wait for a limited time until another node's evictions have been applied here.
+	 * @return whether they have
+	 */
+	boolean await(NodeName sender, Position position);
+
+	/**
+	 * Wait for a limited time until this node's own evictions have been applied here.
+	 */
+	void awaitOwn();
+
+}

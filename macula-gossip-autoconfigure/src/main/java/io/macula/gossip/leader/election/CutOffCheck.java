@@ -1,0 +1,129 @@
+package io.macula.gossip.leader.election;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+import io.macula.gossip.NodeName;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether this instance may act for a node that has gone silent. If it is the one
+ * that is cut off, the others go silent one at a time. So each other candidate must have
+ * answered since, or be down too, and half of those before the losses must remain. Used
+ * under the election's lock, except for its warnings.
+ */
+final class CutOffCheck {
+
+	/** After a partition, the other nodes need this long to link again. */
+	private final Duration recovery;
+
+	private final Log logger;
+
+	private Set<NodeName> candidates = Set.of();
+
+	/**
+	 * The other candidates before the losses that are still in doubt; empty if none is.
+	 */
+	private final Set<NodeName> before = new HashSet<>();
+
+	private long asked;
+
+	private long answered;
+
+	private @Nullable Round round;
+
+	/** When this instance last reached fewer than half, during these losses. */
+	private @Nullable Long cutOffAt;
+
+	private volatile List<String> warnings = List.of();
+
+	CutOffCheck(ElectionSettings settings, Log logger) {
+		this.recovery = settings.initialDelay().multipliedBy(2);
+		this.logger = logger;
+	}
+
+	/**
+	 * A node has gone silent.
+	 * @return the number to pass to {@link #allows}
+	 */
+	long ask() {
+		return ++this.asked;
+	}
+
+	boolean allows(long question, @Nullable Election election, long now) {
+		if (question > this.answered && election != null) {
+			check(election, now);
+		}
+		return question <= this.answered;
+	}
+
+	List<String> warnings() {
+		return this.warnings;
+	}
+
+	void step(Election election, ClusterState cluster, long now) {
+		Set<NodeName> current = election.candidates();
+		List<NodeName> gone = this.candidates.stream().filter((node) -> !current.contains(node)).toList();
+		List<NodeName> silent = gone.stream().filter((node) -> cluster.isGone(node) && !cluster.hasLeft(node)).toList();
+		if (!silent.isEmpty()) {
+			this.round = null;
+			if (this.before.isEmpty()) {
+				this.before.addAll(this.candidates);
+			}
+		}
+		gone.stream().filter((node) -> !silent.contains(node)).forEach(this.before::remove);
+		this.candidates = current;
+		check(election, now);
+	}
+
+	private void check(Election election, long now) {
+		if (2 * election.reach() < this.before.size() + 1) {
+			this.cutOffAt = now;
+			this.round = null;
+			warn(election.reach());
+			return;
+		}
+		this.warnings = List.of();
+		boolean needed = !this.before.isEmpty() || (this.asked > this.answered && election.isLeader(now));
+		if (!needed || (this.cutOffAt != null && now - this.cutOffAt < this.recovery.toNanos())) {
+			return;
+		}
+		if (this.round == null || this.round.election() != election) {
+			election.renew();
+			this.round = new Round(election, election.claim().version(), this.asked);
+		}
+		long version = this.round.version();
+		if (election.peers().stream().allMatch((peer) -> election.hasConfirmed(peer, version))) {
+			this.answered = this.round.asked();
+			this.round = null;
+			this.cutOffAt = null;
+			this.before.clear();
+			check(election, now);
+		}
+	}
+
+	private void warn(long reach) {
+		if (this.asked > this.answered) {
+			String warning = "This instance reaches only %d of the %d candidates that it had, so it may be cut off. It holds its @LeaderOnly calls for the silent nodes until it reaches half again. Check the network, or start the missing instances."
+				.formatted(reach, this.before.size() + 1);
+			if (this.warnings.isEmpty()) {
+				this.logger.warn(warning);
+			}
+			this.warnings = List.of(warning);
+		}
+	}
+
+	/**
+	 * A claim that every peer has to confirm.
+	 *
+	 * @param election the election that sends it
+	 * @param version its version
+	 * @param asked the last question before it
+	 */
+	private record Round(Election election, long version, long asked) {
+	}
+
+}

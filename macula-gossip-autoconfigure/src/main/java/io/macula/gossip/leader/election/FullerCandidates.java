@@ -1,0 +1,69 @@
+package io.macula.gossip.leader.election;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import io.macula.gossip.NodeName;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a candidate go first that has all of this instance's jobs and more, as a worker
+ * beside a web instance does. Any other difference looks like a rename. Used under the
+ * election's lock.
+ */
+final class FullerCandidates {
+
+	/** Shorter, so that a follower has stepped aside when its leader does. */
+	private static final Duration AS_A_FOLLOWER = Duration.ofSeconds(20);
+
+	private final JobState jobs;
+
+	private final Log logger;
+
+	private @Nullable Long since;
+
+	FullerCandidates(JobState jobs, Log logger) {
+		this.jobs = jobs;
+		this.logger = logger;
+	}
+
+	/**
+	 * Queue behind such a candidate once it has waited for long enough. A step must
+	 * follow.
+	 */
+	void check(Election election, long now) {
+		Map.Entry<NodeName, Claim> own = Map.entry(election.self(), election.claim());
+		NodeName fuller = election.claims()
+			.filter((other) -> hasMoreJobs(other.getValue()) && own.getValue().hasTicket()
+					&& mayLead(other.getValue(), election) && Claim.RANK.compare(own, other) < 0)
+			.map(Map.Entry::getKey)
+			.findFirst()
+			.orElse(null);
+		this.since = (fuller != null) ? Objects.requireNonNullElse(this.since, now) : null;
+		boolean leader = election.isLeader(now);
+		if (this.since != null
+				&& now - this.since >= (leader ? MissedRunTracker.LEADER_WITHOUT_JOB : AS_A_FOLLOWER).toNanos()) {
+			if (leader) {
+				this.logger.info("Yielding leadership, because %s has all of this instance's @LeaderOnly jobs and more."
+					.formatted(fuller));
+			}
+			this.since = null;
+			election.dropTicket();
+		}
+	}
+
+	private boolean hasMoreJobs(Claim other) {
+		Set<String> own = this.jobs.declared().keySet();
+		Set<String> jobs = other.jobs().inventory().jobs();
+		return jobs.size() > own.size() && jobs.containsAll(own);
+	}
+
+	private static boolean mayLead(Claim other, Election election) {
+		return other.hasTicket() && other.vote().eligible()
+				&& other.vote().environment().equals(election.ownVote().environment());
+	}
+
+}

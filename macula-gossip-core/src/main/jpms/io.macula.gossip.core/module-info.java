@@ -1,3 +1,0 @@
-// Only for compiling io.macula.gossip; the jar is an automatic module
-module io.macula.gossip.core {
-}

@@ -1,0 +1,85 @@
+package io.macula.gossip.contract.job;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.autoconfigure.leader.GossipLeaderAutoConfiguration;
+import io.macula.gossip.contract.Warnings;
+import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.testing.ApplicationProcess;
+import io.macula.gossip.testing.ChildProcess;
+import io.macula.gossip.testing.Loopback;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.CommandLineRunner;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.event.EventListener;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that a command-line application runs its {@link LeaderOnly} runner before it
+ * exits.
+ */
+@Tag("slow")
+class CommandLineContractTests {
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void runnerShouldEndBeforeTheProcess(boolean exits) throws Exception {
+		try (ApplicationProcess tool = start("-Dexits=" + exits)) {
+			tool.awaitExit();
+			assertThat(tool.printed("migrated")).as(tool::log).containsExactly("once");
+			assertThat(Warnings.in(tool.log())).isEmpty();
+		}
+	}
+
+	@Test
+	void exitDuringStartUpShouldNotWaitForAnElectionThatCannotEnd() throws Exception {
+		try (ApplicationProcess tool = start("-Dexits.early=true")) {
+			tool.awaitExit();
+			assertThat(tool.log()).contains("It has never been ready");
+		}
+	}
+
+	private static ApplicationProcess start(String option) {
+		return new ApplicationProcess(ChildProcess.java(option, Tool.class.getName(),
+				"--spring.profiles.active=candidate", "--macula.gossip.interfaces=127.0.0.1", "--macula.gossip.ttl=0",
+				"--macula.gossip.port=" + Loopback.freePort(),
+				"--macula.gossip.distribution.epmd-port=" + Loopback.freePort()));
+	}
+
+	@ImportAutoConfiguration({ GossipAutoConfiguration.class, GossipLeaderAutoConfiguration.class })
+	public static class Tool implements CommandLineRunner {
+
+		public static void main(String[] args) {
+			ApplicationContext context = SpringApplication.run(Tool.class, args);
+			if (Boolean.getBoolean("exits")) {
+				System.exit(SpringApplication.exit(context));
+			}
+		}
+
+		@EventListener
+		void ready(ApplicationReadyEvent event) {
+			if (Boolean.getBoolean("exits.early")) {
+				System.exit(SpringApplication.exit(event.getApplicationContext()));
+			}
+		}
+
+		@Override
+		@LeaderOnly
+		public void run(String... arguments) {
+			LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+			System.out.println("> migrated once");
+		}
+
+	}
+
+}

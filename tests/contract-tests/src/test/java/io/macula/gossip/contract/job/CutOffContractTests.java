@@ -1,0 +1,137 @@
+package io.macula.gossip.contract.job;
+
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.NodeName;
+import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.autoconfigure.leader.GossipLeaderAutoConfiguration;
+import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.testing.ApplicationProcess;
+import io.macula.gossip.testing.ChildProcess;
+import io.macula.gossip.testing.Lan;
+import io.macula.gossip.testing.Requires;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.event.EventListener;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that a host which loses its path to the two others releases nobody's work, and
+ * that they release its work once.
+ */
+@Tag("slow")
+@Tag("once")
+@Requires(Lan.Possible.class)
+class CutOffContractTests {
+
+	private final List<ApplicationProcess> instances = new ArrayList<>();
+
+	@ParameterizedTest
+	@CsvSource({ "true, 2", "true, 1", "false, 1" })
+	void hostThatIsCutOffShouldReleaseNobody(boolean leader, int minimum) throws Exception {
+		try (Lan lan = new Lan(3)) {
+			try {
+				IntStream.rangeClosed(1, 3).forEach((each) -> start(lan, each, minimum));
+				awaitAll(" 2");
+				String state = this.instances.get(0).ask("state");
+				ApplicationProcess cut = this.instances.stream()
+					.filter((each) -> state.startsWith(each.name() + " ") == leader)
+					.findFirst()
+					.orElseThrow();
+				int host = this.instances.indexOf(cut) + 1;
+				lan.run("partition", host, "1 2 3".replace(String.valueOf(host), ""));
+				Awaitility.await()
+					.during(Duration.ofSeconds(8))
+					.atMost(Duration.ofMinutes(1))
+					.until(() -> released("released").contains(cut.name()));
+				assertThat(cut.printed("released")).isEmpty();
+				assertThat(cut.log()).contains("it may be cut off");
+				lan.run("heal");
+				awaitAll(" 2");
+				Awaitility.await()
+					.during(Duration.ofSeconds(8))
+					.atMost(Duration.ofSeconds(20))
+					.until(() -> released("released"), List.of(cut.name())::equals);
+				assertThat(released("passed-on")).containsExactly(cut.name());
+			}
+			finally {
+				this.instances.forEach(ApplicationProcess::close);
+			}
+		}
+	}
+
+	private List<String> released(String kind) {
+		return this.instances.stream().flatMap((instance) -> instance.printed(kind).stream()).toList();
+	}
+
+	private void awaitAll(String end) {
+		this.instances.forEach((instance) -> Awaitility.await().until(() -> instance.ask("state").endsWith(end)));
+	}
+
+	private void start(Lan lan, int host, int minimum) {
+		List<String> command = new ArrayList<>(lan.command(host));
+		command.addAll(ChildProcess.java(Application.class.getName(), "--macula.gossip.leader.enabled=true",
+				"--macula.gossip.leader.minimum-nodes=" + minimum));
+		ApplicationProcess instance = new ApplicationProcess(command);
+		this.instances.add(instance);
+		instance.name();
+		Awaitility.await().until(() -> host < minimum || !instance.ask("state").startsWith("none"));
+	}
+
+	@ImportAutoConfiguration({ GossipAutoConfiguration.class, GossipLeaderAutoConfiguration.class })
+	@Import(Orders.class)
+	public static class Application {
+
+		@Autowired
+		private Orders orders;
+
+		public static void main(String[] args) {
+			ApplicationContext context = SpringApplication.run(Application.class, args);
+			System.out.println("> started " + Cluster.service(context).getNodeName());
+			new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines()
+				.forEach((line) -> System.out
+					.println("> = " + context.getBean(Leadership.class).getLeader().map(NodeName::value).orElse("none")
+							+ " " + Cluster.service(context).getConnected().size()));
+		}
+
+		@EventListener
+		void down(NodeDownEvent event) {
+			this.orders.passedOn(event.getNode().name());
+		}
+
+	}
+
+	static class Orders {
+
+		@LeaderOnly
+		@EventListener
+		void release(NodeDownEvent event) {
+			System.out.println("> released " + event.getNode().name());
+		}
+
+		@LeaderOnly
+		void passedOn(NodeName node) {
+			System.out.println("> passed-on " + node);
+		}
+
+	}
+
+}
