@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  */
 public final class IntegrationsComparison {
 
-	private static final List<String> PARTS = List.of("events", "caches", "leader", "hazelcast", "size", "mesh", "idle",
-			"rolling", "phoenix");
+	private static final List<String> PARTS = List.of("events", "baseline", "caches", "evictions", "leader",
+			"hazelcast", "size", "mesh", "idle", "rolling", "phoenix");
 
 	private static final int NODES = 5;
 
@@ -43,7 +43,7 @@ public final class IntegrationsComparison {
 		List<String> parts = Stream.of(args).filter((argument) -> !argument.equals("--short")).toList();
 		if (!PARTS.containsAll(parts)) {
 			System.err.println(
-					"Usage: integrations.sh [--short] [events] [caches] [leader] [hazelcast] [size] [mesh] [idle] [rolling] [phoenix]");
+					"Usage: integrations.sh [--short] [events] [baseline] [caches] [evictions] [leader] [hazelcast] [size] [mesh] [idle] [rolling] [phoenix]");
 			System.exit(2);
 		}
 		if (!NetworkNamespace.here()) {
@@ -54,6 +54,8 @@ public final class IntegrationsComparison {
 		for (String part : parts.isEmpty() ? PARTS : parts) {
 			switch (part) {
 				case "events" -> comparison.events();
+				case "baseline" -> comparison.eventsBesideTheBaseline();
+				case "evictions" -> comparison.evictions();
 				case "caches" -> comparison.caches();
 				case "leader" -> new LeaderChange(comparison.brief).measure();
 				case "size" -> new ClusterSize(comparison.brief).measure();
@@ -68,10 +70,11 @@ public final class IntegrationsComparison {
 	}
 
 	private void events() throws IOException, InterruptedException {
-		int count = this.brief ? 2000 : 200_000;
 		Table table = new Table("System", "Median latency (us)", "Events/s", "Largest heap (MB)",
 				"After ten times the events (MB)");
 		for (String system : List.of("ours", "redis", "hazelcast", "ours-tls", "redis-tls")) {
+			// Redis with TLS is several times slower
+			int count = this.brief ? 2000 : (system.equals("redis-tls") ? 20_000 : 200_000);
 			if (system.startsWith("redis")) {
 				startRedis(system.endsWith("-tls"));
 			}
@@ -105,7 +108,7 @@ public final class IntegrationsComparison {
 	 */
 	private void caches() throws IOException, InterruptedException {
 		Table table = new Table("System", "sync", "CPU (ns)", "Ratio", "Elapsed (ns)", "Bytes");
-		List<String> systems = List.of("plain", "ours", "direct", "redis");
+		List<String> systems = List.of("plain", "ours", "baseline", "redis");
 		for (String sync : List.of("false", "true")) {
 			Map<String, List<String[]>> samples = new HashMap<>();
 			for (int fork = 0; fork < (this.brief ? 1 : 3); fork++) {
@@ -136,6 +139,52 @@ public final class IntegrationsComparison {
 						median.applyAsDouble(system, 2));
 			}
 		}
+	}
+
+	/**
+	 * Both clusters run at once and take turns, so that a change in the machine's speed
+	 * affects both.
+	 */
+	private void eventsBesideTheBaseline() throws IOException, InterruptedException {
+		List<String> systems = List.of("baseline", "ours");
+		Map<String, DoubleStream.Builder> rates = new HashMap<>();
+		for (int fork = 0; fork < (this.brief ? 1 : 2); fork++) {
+			List<NodeProcess> publishers = new ArrayList<>();
+			for (String system : systems) {
+				List<NodeProcess> nodes = startNodes("EventNode", NODES, system);
+				for (NodeProcess node : nodes) {
+					node.require("ready");
+				}
+				nodes.get(0).ask("rate " + (this.brief ? 2000 : 50_000));
+				publishers.add(nodes.get(0));
+			}
+			for (int turn = 0; turn < (this.brief ? 2 : 10); turn++) {
+				rates.computeIfAbsent(systems.get(turn % 2), (system) -> DoubleStream.builder())
+					.add(Double.parseDouble(publishers.get(turn % 2).ask("rate " + (this.brief ? 2000 : 10_000))));
+			}
+			stopAll();
+		}
+		Table table = new Table("Version", "Events/s");
+		rates.forEach((system, samples) -> table.row(system, median(samples.build().toArray())));
+	}
+
+	private void evictions() throws IOException, InterruptedException {
+		Table table = new Table("Key", "Entries", "Eviction to flush (us)", "Event after an eviction (us)");
+		List<NodeProcess> nodes = startNodes("EvictionNode", 2);
+		for (NodeProcess node : nodes) {
+			node.require("ready");
+		}
+		for (String key : List.of("string", "record")) {
+			for (int entries : List.of(1000, 100_000)) {
+				nodes.get(1).ask("fill " + key + " " + entries);
+				String command = "measure " + key + " " + (this.brief ? 100 : 4000);
+				// The first run warms up the JVMs
+				nodes.get(0).ask(command);
+				String[] result = nodes.get(0).ask(command).split(" ");
+				table.row(key, entries, Double.parseDouble(result[0]) / 1e3, Double.parseDouble(result[1]) / 1e3);
+			}
+		}
+		stopAll();
 	}
 
 	private void startRedis(boolean tls) throws IOException, InterruptedException {
@@ -201,8 +250,10 @@ public final class IntegrationsComparison {
 	}
 
 	private List<NodeProcess> startNodes(String mainClass, int count, String... options) {
-		JavaProgram program = JavaProgram.of("integrations", "integrations." + mainClass, options)
+		String[] own = Stream.of(options).map((option) -> option.replace("baseline", "ours")).toArray(String[]::new);
+		JavaProgram current = JavaProgram.of("integrations", "integrations." + mainClass, own)
 			.withJvmOptions("-Xmx128m");
+		JavaProgram program = List.of(options).contains("baseline") ? current.withBaseline() : current;
 		int port = this.ports.next();
 		return IntStream.range(0, count)
 			.mapToObj((index) -> start(mainClass + " " + index, program.command(index, port)))

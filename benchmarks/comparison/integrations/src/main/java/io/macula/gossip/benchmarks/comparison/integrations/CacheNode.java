@@ -38,15 +38,14 @@ public class CacheNode {
 	/**
 	 * Run a node. It answers {@code hits <milliseconds>} with the CPU time, the elapsed
 	 * time and the bytes of one hit.
-	 * @param args the index and port, which are unused; {@code plain}, {@code ours},
-	 * {@code direct} or {@code redis}; and the value of {@code sync}
+	 * @param args the index and port, which are unused; {@code plain}, {@code ours} or
+	 * {@code redis}; and the value of {@code sync}
 	 * @throws IOException if standard input fails
 	 */
 	public static void main(String[] args) throws IOException {
 		Prices prices = Applications
 			.start(CacheNode.class, "system=" + args[2], "macula.gossip.cache.names=prices",
-					"macula.gossip.enabled=" + List.of("ours", "direct").contains(args[2]),
-					"macula.gossip.cache.direct-evictions=" + args[2].equals("direct"))
+					"macula.gossip.enabled=" + args[2].equals("ours"))
 			.getBean(Prices.class);
 		UnaryOperator<String> method = Boolean.parseBoolean(args[3]) ? prices::getSynchronized : prices::get;
 		NodeProgram.say("ready");

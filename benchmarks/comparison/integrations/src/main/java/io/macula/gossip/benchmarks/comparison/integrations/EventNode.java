@@ -77,7 +77,7 @@ public class EventNode {
 	 */
 	public static void main(String[] args) throws IOException {
 		ApplicationContext context = Applications.start(EventNode.class, "place=" + args[0] + "," + args[1],
-				"macula.gossip.enabled=" + args[2].startsWith("ours"),
+				"macula.gossip.enabled=" + args[2].startsWith("ours"), "macula.gossip.environment=cluster-" + args[1],
 				"macula.gossip.distribution.encryption=" + (args[2].equals("ours-tls") ? "required" : "off"));
 		EventNode node = context.getBean(EventNode.class);
 		Consumer<Tick> publisher = switch (args[2]) {
