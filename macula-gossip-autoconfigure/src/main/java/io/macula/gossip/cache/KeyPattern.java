@@ -141,7 +141,7 @@ record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPatt
 		if (key == null) {
 			return "null";
 		}
-		if (SCALARS.containsKey(key.getClass()) || key.getClass() == SimpleKey.class) {
+		if (isScalar(key) || key.getClass() == SimpleKey.class) {
 			return key.getClass().getSimpleName();
 		}
 		if (key instanceof List) {
@@ -163,6 +163,10 @@ record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPatt
 		return DataClass.isPlain(key) ? DATA_CLASS : null;
 	}
 
+	static boolean isScalar(@Nullable Object key) {
+		return key != null && SCALARS.containsKey(key.getClass());
+	}
+
 	static String textOf(@Nullable Object key) {
 		if (key instanceof Enum<?> constant) {
 			return constant.getDeclaringClass().getSimpleName() + "." + constant.name();
@@ -173,7 +177,7 @@ record KeyPattern(String kind, String text, @Nullable Object value, List<KeyPatt
 		if (key != null && KeyComponents.isNamed(key)) {
 			return key.getClass().getSimpleName();
 		}
-		return (key != null && SCALARS.containsKey(key.getClass())) ? key.toString() : "";
+		return (key != null && isScalar(key)) ? key.toString() : "";
 	}
 
 	private static KeyPattern read(DataInputStream in, int depth) throws IOException {

@@ -1,10 +1,11 @@
 package io.macula.gossip.cache;
 
-import java.util.ArrayList;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -19,13 +20,26 @@ final class KeySearch {
 	private final Set<KeyPattern> wanted = new HashSet<>();
 
 	/**
+	 * The scalars in the patterns. Nearly every key has one that is not among them, and
+	 * so needs no description. An event waits for the scan.
+	 */
+	private final Set<@Nullable Object> scalars = new HashSet<>();
+
+	/**
 	 * The numbers of components that the patterns have for each record or data class.
 	 */
 	private final Map<String, Set<Integer>> sizes = new HashMap<>();
 
 	private final Set<Class<?>> unrecognized = new HashSet<>();
 
+	/**
+	 * The last record class that can be compared with the patterns. Most caches have only
+	 * one, and the check is the same for all its keys.
+	 */
+	private @Nullable Class<?> comparableRecord;
+
 	void add(KeyPattern pattern) {
+		this.comparableRecord = null;
 		this.wanted.add(normalize(pattern));
 	}
 
@@ -42,6 +56,7 @@ final class KeySearch {
 
 	private KeyPattern normalize(KeyPattern pattern) {
 		KeyPattern normal = of(pattern.kind(), pattern.text(), pattern.parts().stream().map(this::normalize).toList());
+		this.scalars.add(pattern.value());
 		if (normal.kind().equals(KeyPattern.RECORD)) {
 			this.sizes.computeIfAbsent(pattern.text(), (name) -> new HashSet<>()).add(normal.parts().size());
 		}
@@ -64,19 +79,19 @@ final class KeySearch {
 	}
 
 	boolean matches(@Nullable Object key) {
-		KeyPattern described = describe(key, 0);
-		return described == null || this.wanted.contains(described);
+		Match match = screen(key, 0);
+		return match == Match.ASSUMED || (match == Match.POSSIBLE && this.wanted.contains(describe(key)));
 	}
 
-	/**
-	 * Describe a key of the cache.
-	 * @return {@code null} if it may be one of those wanted although it cannot be
-	 * compared: it contains another version of a wanted type, or one with its own
-	 * {@code equals}
-	 */
-	private @Nullable KeyPattern describe(@Nullable Object key, int depth) {
+	private Match screen(@Nullable Object key, int depth) {
+		if (depth == 0 && key != null && key.getClass() == this.comparableRecord) {
+			return screenAll(KeyComponents.of(key), depth);
+		}
+		if (KeyPattern.isScalar(key)) {
+			// A Date also matches its subclasses, which have no value in a pattern
+			return (key instanceof Date || this.scalars.contains(key)) ? Match.POSSIBLE : Match.NONE;
+		}
 		String kind = (depth <= KeyPattern.MAX_DEPTH) ? KeyPattern.kindOf(key) : null;
-		String text = KeyPattern.textOf(key);
 		List<?> components = (kind != null) ? KeyComponents.of(key) : List.of();
 		// Without a hint, a native image does not recognize a data class
 		boolean named = kind == null || KeyComponents.isNamed(key);
@@ -85,17 +100,49 @@ final class KeySearch {
 			if (kind == null && key != null) {
 				this.unrecognized.add(key.getClass());
 			}
-			return null;
+			return Match.ASSUMED;
 		}
-		List<KeyPattern> parts = new ArrayList<>(components.size());
+		if (key != null && KeyPattern.RECORD.equals(kind)) {
+			this.comparableRecord = key.getClass();
+		}
+		return (kind != null) ? screenAll(components, depth) : Match.NONE;
+	}
+
+	private Match screenAll(List<?> components, int depth) {
+		Match match = Match.POSSIBLE;
 		for (Object component : components) {
-			KeyPattern part = describe(component, depth + 1);
-			if (part == null) {
-				return null;
+			Match part = screen(component, depth + 1);
+			if (part == Match.ASSUMED) {
+				return part;
 			}
-			parts.add(part);
+			match = (part == Match.NONE) ? part : match;
 		}
-		return of((kind != null) ? kind : "", text, parts);
+		return match;
+	}
+
+	private static KeyPattern describe(@Nullable Object key) {
+		return of(Objects.requireNonNullElse(KeyPattern.kindOf(key), ""), KeyPattern.textOf(key),
+				KeyComponents.of(key).stream().map(KeySearch::describe).toList());
+	}
+
+	private enum Match {
+
+		/**
+		 * The key differs from all those wanted.
+		 */
+		NONE,
+
+		/**
+		 * Only the key's description can tell.
+		 */
+		POSSIBLE,
+
+		/**
+		 * The key may be wanted although it cannot be compared: it contains another
+		 * version of a wanted type, or one with its own {@code equals}.
+		 */
+		ASSUMED
+
 	}
 
 }
