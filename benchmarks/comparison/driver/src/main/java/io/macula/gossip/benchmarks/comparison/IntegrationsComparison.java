@@ -143,29 +143,31 @@ public final class IntegrationsComparison {
 
 	/**
 	 * Both clusters run at once and take turns, so that a change in the machine's speed
-	 * affects both.
+	 * affects both. The first 20 turns do not count, because five JVMs on two cores need
+	 * two million events to finish compiling.
 	 */
 	private void eventsBesideTheBaseline() throws IOException, InterruptedException {
 		List<String> systems = List.of("baseline", "ours");
-		Map<String, DoubleStream.Builder> rates = new HashMap<>();
-		for (int fork = 0; fork < (this.brief ? 1 : 2); fork++) {
+		Table table = new Table("Fork", "Baseline (events/s)", "Ours (events/s)", "Ratio");
+		for (int fork = 1; fork <= (this.brief ? 1 : 2); fork++) {
 			List<NodeProcess> publishers = new ArrayList<>();
 			for (String system : systems) {
 				List<NodeProcess> nodes = startNodes("EventNode", NODES, system);
 				for (NodeProcess node : nodes) {
 					node.require("ready");
 				}
-				nodes.get(0).ask("rate " + (this.brief ? 2000 : 50_000));
 				publishers.add(nodes.get(0));
 			}
-			for (int turn = 0; turn < (this.brief ? 2 : 10); turn++) {
-				rates.computeIfAbsent(systems.get(turn % 2), (system) -> DoubleStream.builder())
-					.add(Double.parseDouble(publishers.get(turn % 2).ask("rate " + (this.brief ? 2000 : 10_000))));
+			double[][] rates = new double[systems.size()][this.brief ? 1 : 21];
+			for (int turn = this.brief ? 0 : -20; turn < rates[0].length; turn++) {
+				for (int index = 0; index < rates.length; index++) {
+					String rate = publishers.get(index).ask("rate " + (this.brief ? 2000 : 100_000));
+					rates[index][Math.max(turn, 0)] = Double.parseDouble(rate);
+				}
 			}
+			table.row(fork, median(rates[0]), median(rates[1]), median(rates[1]) / median(rates[0]));
 			stopAll();
 		}
-		Table table = new Table("Version", "Events/s");
-		rates.forEach((system, samples) -> table.row(system, median(samples.build().toArray())));
 	}
 
 	private void evictions() throws IOException, InterruptedException {
