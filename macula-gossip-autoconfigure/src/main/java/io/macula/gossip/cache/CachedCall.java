@@ -18,7 +18,7 @@ final class CachedCall implements CacheOperationInvoker {
 
 	private final CacheOperationInvoker invoker;
 
-	private final NotifyingCacheInterceptor interceptor;
+	private final PendingChanges changes;
 
 	private final Object target;
 
@@ -30,10 +30,10 @@ final class CachedCall implements CacheOperationInvoker {
 
 	private @Nullable DeferredSends deferred;
 
-	CachedCall(CacheOperationInvoker invoker, NotifyingCacheInterceptor interceptor, Object target, Method method,
+	CachedCall(CacheOperationInvoker invoker, PendingChanges changes, Object target, Method method,
 			@Nullable Object[] arguments) {
 		this.invoker = invoker;
-		this.interceptor = interceptor;
+		this.changes = changes;
 		this.target = target;
 		this.method = method;
 		this.arguments = arguments;
@@ -72,7 +72,7 @@ final class CachedCall implements CacheOperationInvoker {
 		current.remove();
 		try {
 			for (CachedCall call = first; call != null; call = call.outer) {
-				call.interceptor.evictEarly(call.target, call.method, call.arguments);
+				call.changes.evictEarly(call.target, call.method, call.arguments);
 			}
 		}
 		finally {
@@ -86,7 +86,7 @@ final class CachedCall implements CacheOperationInvoker {
 	static @Nullable DeferredSends awaitingResult() {
 		CachedCall outermost = null;
 		for (CachedCall call = current.get(); call != null; call = call.outer) {
-			if (call.interceptor.evictsByResult(call.target, call.method)) {
+			if (call.changes.evictsByResult(call.target, call.method)) {
 				outermost = call;
 			}
 		}

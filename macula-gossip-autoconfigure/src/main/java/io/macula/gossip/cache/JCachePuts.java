@@ -1,6 +1,7 @@
 package io.macula.gossip.cache;
 
 import java.lang.reflect.Method;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 import javax.cache.annotation.CachePut;
@@ -34,12 +35,13 @@ public final class JCachePuts {
 	/**
 	 * Replace Spring's interceptor for JCache's annotations.
 	 * @param bean any bean
+	 * @param caches returns what sends the evictions
 	 * @return the replacement, or the bean if it is another
 	 */
-	public static Object replaceInterceptor(Object bean) {
+	public static Object replaceInterceptor(Object bean, Supplier<Optional<BroadcastCaches>> caches) {
 		// By name, because its library is optional
 		return bean.getClass().getName().equals("org.springframework.cache.jcache.interceptor.JCacheInterceptor")
-				? Interceptor.copyOf(bean) : bean;
+				? Interceptor.copyOf(bean, caches) : bean;
 	}
 
 	private static @Nullable Object marked(boolean put, Supplier<@Nullable Object> action) {
@@ -56,14 +58,17 @@ public final class JCachePuts {
 	@SuppressWarnings("serial")
 	private static final class Interceptor extends JCacheInterceptor {
 
-		private Interceptor(JCacheInterceptor original) {
+		private final Supplier<Optional<BroadcastCaches>> caches;
+
+		private Interceptor(JCacheInterceptor original, Supplier<Optional<BroadcastCaches>> caches) {
 			super(original::getErrorHandler);
+			this.caches = caches;
 			setCacheOperationSource(original.getCacheOperationSource());
 			afterPropertiesSet();
 		}
 
-		static Object copyOf(Object original) {
-			return new Interceptor((JCacheInterceptor) original);
+		static Object copyOf(Object original, Supplier<Optional<BroadcastCaches>> caches) {
+			return new Interceptor((JCacheInterceptor) original, caches);
 		}
 
 		@Override
@@ -76,7 +81,10 @@ public final class JCachePuts {
 			if (put && Transactions.isActive()) {
 				Commit.mark();
 			}
-			return marked(put, () -> super.execute(invoker, target, method, arguments));
+			CacheOperationInvoker call = (operation != null && JCacheChanges.follow(operation.getCacheAnnotation()))
+					? new CachedCall(invoker, new JCacheChanges(operation, this.caches), target, method, arguments)
+					: invoker;
+			return marked(put, () -> super.execute(call, target, method, arguments));
 		}
 
 		@Override

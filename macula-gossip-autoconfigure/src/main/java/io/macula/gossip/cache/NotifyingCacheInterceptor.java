@@ -35,7 +35,7 @@ import org.springframework.core.MethodClassKey;
  * {@code @CachePut} be distinguished from a {@code @Cacheable} fill.
  */
 @Internal
-public final class NotifyingCacheInterceptor extends CacheInterceptor {
+public final class NotifyingCacheInterceptor extends CacheInterceptor implements PendingChanges {
 
 	private static final boolean TRANSACTIONS = OptionalClass.TRANSACTIONS.isPresent();
 
@@ -115,11 +115,8 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor {
 		}
 	}
 
-	/**
-	 * Evict the entries that a method in progress will change, unless their keys depend
-	 * on its result.
-	 */
-	void evictEarly(Object target, Method method, @Nullable Object[] arguments) {
+	@Override
+	public void evictEarly(Object target, Method method, @Nullable Object[] arguments) {
 		BroadcastCaches caches = this.caches.get().orElse(null);
 		for (CacheOperation change : pendingChanges(target, method)) {
 			if (caches != null && !needsResult(change)) {
@@ -138,7 +135,8 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor {
 		}
 	}
 
-	boolean evictsByResult(Object target, Method method) {
+	@Override
+	public boolean evictsByResult(Object target, Method method) {
 		return pendingChanges(target, method).stream().anyMatch(NotifyingCacheInterceptor::needsResult);
 	}
 

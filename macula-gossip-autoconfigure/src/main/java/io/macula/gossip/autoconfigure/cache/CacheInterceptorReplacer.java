@@ -3,6 +3,7 @@ package io.macula.gossip.autoconfigure.cache;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.macula.gossip.autoconfigure.scan.ApplicationMethods;
@@ -36,19 +37,20 @@ final class CacheInterceptorReplacer implements BeanPostProcessor, PriorityOrder
 
 	private final ListableBeanFactory beans;
 
+	private final Supplier<Optional<BroadcastCaches>> caches;
+
 	CacheInterceptorReplacer(ListableBeanFactory beans, Log logger) {
 		this.logger = logger;
 		this.beans = beans;
+		this.caches = SingletonSupplier
+			.of(() -> Optional.ofNullable(beans.getBeanProvider(BroadcastCaches.class).getIfAvailable()));
 	}
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
-		if (bean.getClass() != CacheInterceptor.class) {
-			return JCachePuts.replaceInterceptor(bean);
-		}
-
-		return new NotifyingCacheInterceptor((CacheInterceptor) bean, this.beans, SingletonSupplier
-			.of(() -> Optional.ofNullable(this.beans.getBeanProvider(BroadcastCaches.class).getIfAvailable())));
+		return (bean.getClass() == CacheInterceptor.class)
+				? new NotifyingCacheInterceptor((CacheInterceptor) bean, this.beans, this.caches)
+				: JCachePuts.replaceInterceptor(bean, this.caches);
 	}
 
 	@Override

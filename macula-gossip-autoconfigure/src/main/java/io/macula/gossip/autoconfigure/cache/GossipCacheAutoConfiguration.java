@@ -168,6 +168,9 @@ public final class GossipCacheAutoConfiguration {
 		public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
 			hints.reflection()
 				.registerField(Objects.requireNonNull(ReflectionUtils.findField(SimpleKey.class, "params")))
+				.registerTypeIfPresent(loader,
+						"org.springframework.cache.jcache.interceptor.AbstractJCacheKeyOperation",
+						(type) -> type.withField("keyGenerator"))
 				.registerTypeIfPresent(loader, "org.ehcache.core.Ehcache")
 				.registerTypeIfPresent(loader, "org.ehcache.core.EhcacheBase", (type) -> type.withField("store"))
 				.registerTypeIfPresent(loader, "org.cache2k.core.WiredCache", (type) -> type.withField("writer"))
