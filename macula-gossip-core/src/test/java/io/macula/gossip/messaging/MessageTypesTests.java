@@ -87,6 +87,8 @@ class MessageTypesTests {
 		List<Quote> quotes = List.of(new Quote("ACME"));
 		assertThat(a.getMessenger().call(B, "echo", quotes, new ParameterizedTypeReference<List<Quote>>() {
 		}, CALL_TIMEOUT).join()).isEqualTo(quotes);
+		assertThat(a.getMessenger().call(B, "echo", quotes, new ParameterizedTypeReference<List<Quote>>() {
+		}).join()).isEqualTo(quotes);
 	}
 
 	@Test

@@ -1,5 +1,6 @@
 package io.macula.gossip.contract.input;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -7,10 +8,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.Warnings;
+import io.macula.gossip.event.ClusterEvent;
+import io.macula.gossip.event.ClusterEventPublisher;
+import io.macula.gossip.event.EventTarget;
 import io.macula.gossip.testing.Beam;
 import io.macula.gossip.testing.BeamNode;
 import io.macula.gossip.testing.RequiresBeam;
@@ -30,10 +35,13 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * What a BEAM node does cannot mislead an operator: refused metadata is reported, its
- * text stays on one line of the log, and a remote shell that quits is no crash.
+ * text stays on one line of the log, and a remote shell that quits is no crash. Nor does
+ * it get a rounded decimal.
  */
 @Tag("slow")
 @RequiresBeam
@@ -108,6 +116,22 @@ class BeamInputContractTests {
 		assertThat(quitAndCountLosses()).isOne();
 	}
 
+	@Test
+	void decimalThatAFloatWouldRoundShouldBeRefusedAtTheSender() throws Exception {
+		link(List.of());
+		this.erlang.eval("register(macula_gossip_events, spawn(timer, sleep, [infinity]))");
+		ClusterEventPublisher events = this.context.getBean(ClusterEventPublisher.class);
+		GossipMessenger messenger = Cluster.service(this.context).getMessenger();
+		Price rounded = new Price(new BigDecimal("12345678901234567.89"));
+		Price exact = new Price(new BigDecimal("9.90"));
+		assertThatIllegalArgumentException().isThrownBy(() -> events.publish(rounded, EventTarget.all()))
+			.withMessageContaining("round");
+		assertThatIllegalArgumentException().isThrownBy(() -> messenger.send(BEAM, "prices", rounded))
+			.withMessageContaining("round");
+		assertThatNoException().isThrownBy(() -> events.publish(exact, EventTarget.all()));
+		assertThat(messenger.send(BEAM, "prices", exact)).isTrue();
+	}
+
 	private double quitAndCountLosses() throws InterruptedException {
 		CountDownLatch down = new CountDownLatch(1);
 		this.context.addApplicationListener((event) -> {
@@ -140,6 +164,10 @@ class BeamInputContractTests {
 
 	private Map<String, String> metadata() {
 		return Cluster.service(this.context).getNode(BEAM).orElseThrow().metadata();
+	}
+
+	@ClusterEvent("price")
+	record Price(BigDecimal amount) {
 	}
 
 }

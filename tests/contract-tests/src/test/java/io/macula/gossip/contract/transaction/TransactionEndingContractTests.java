@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.Warnings;
 import io.macula.gossip.contract.cache.Changes;
 import io.macula.gossip.event.ClusterEventPublisher;
@@ -24,9 +25,11 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationContext;
+import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.transaction.reactive.TransactionalEventPublisher;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
@@ -96,6 +99,23 @@ class TransactionEndingContractTests extends AbstractTransactionContract {
 			.block();
 		assertThat(this.database.takeRow()).isTrue();
 		Awaitility.await().untilAsserted(() -> assertThat(caches).allMatch((cache) -> cache.get(key) == null));
+	}
+
+	@Test
+	void blockingPublisherShouldRefuseAnEventInAReactiveTransaction() {
+		try (Cluster own = Cluster.inMemory()) {
+			ApplicationContext context = own.start(Shop.class,
+					(beans) -> beans.registerBean(R2dbcTransactionManager.class, this.database::reactiveManager));
+			Runnable publish = () -> context.getBean(ClusterEventPublisher.class)
+				.publishAfterCommit(new Bought(UUID.randomUUID()));
+			assertThatIllegalStateException()
+				.isThrownBy(this.database.withR2dbc(Ending.EXCEPTION, Mono.fromRunnable(publish))::block)
+				.withMessageContainingAll("ReactiveClusterEventPublisher", "or publish");
+			assertThat(context.getBean(Shop.class).received()).isEmpty();
+			this.database.withJdbc(Ending.COMMIT, publish);
+			assertThat(this.database.takeRow()).isTrue();
+			Awaitility.await().until(() -> context.getBean(Shop.class).received().size() == 1);
+		}
 	}
 
 	private void run(Access access, Ending ending, Runnable work, Supplier<Mono<Void>> reactiveWork) {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -23,6 +24,7 @@ import io.macula.gossip.autoconfigure.bus.GossipBusAutoConfiguration;
 import io.macula.gossip.broadcast.Audience;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Item;
+import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.integration.fixture.Cluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -37,6 +39,9 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cloud.bus.BusBridge;
 import org.springframework.cloud.bus.BusProperties;
 import org.springframework.cloud.bus.event.Destination;
@@ -48,6 +53,7 @@ import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEven
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
+import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -94,6 +100,29 @@ class BusTests {
 		sender.publishEvent(new Greeting(id(sender), () -> "billing:**", "hello"));
 		Awaitility.await()
 			.untilAsserted(() -> assertThat(billing.getBean(Application.class).greetings).containsExactly("hello"));
+	}
+
+	@Test
+	void listenerShouldSeeTheEvictionThatPrecedesABusEvent() {
+		String[] cached = { "macula.gossip.cache.names=rows", "spring.cache.type=simple" };
+		ApplicationContext sender = start("orders", cached);
+		// In one JVM, the bus gives all instances of an application the same id
+		ConfigurableApplicationContext receiver = start("orders",
+				StringUtils.addStringToArray(cached, "spring.cloud.bus.id=orders:2"));
+		Cache rows = receiver.getBean(CacheManager.class).getCache("rows");
+		IntStream.range(0, 20_000).forEach((id) -> rows.put(new Row(id), "old"));
+		List<Boolean> stale = new CopyOnWriteArrayList<>();
+		receiver.addApplicationListener((event) -> {
+			if (event instanceof Greeting greeting) {
+				stale.add(rows.get(new Row(Integer.parseInt(greeting.getText()))) != null);
+			}
+		});
+		for (int id = 0; id < 30; id++) {
+			sender.getBean(ClusterCaches.class).evict("rows", new Row(id));
+			sender.publishEvent(new Greeting(id(sender), ALL, String.valueOf(id)));
+		}
+		Awaitility.await().until(() -> stale.size() == 30);
+		assertThat(stale).containsOnly(false);
 	}
 
 	@Test
@@ -182,6 +211,9 @@ class BusTests {
 		return context.getBean(BusProperties.class).getId();
 	}
 
+	record Row(int id) {
+	}
+
 	static class Greeting extends RemoteApplicationEvent {
 
 		private String text;
@@ -202,6 +234,7 @@ class BusTests {
 	}
 
 	@EnableAutoConfiguration
+	@EnableCaching
 	static class Application implements DisposableBean {
 
 		private final CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
