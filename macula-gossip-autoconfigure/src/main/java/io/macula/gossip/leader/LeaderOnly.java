@@ -30,10 +30,11 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p>
  * A new leader's listener gets the {@code NodeDownEvent} of its predecessor, and those
  * that came while there was no leader, on a background thread. A call for a silent node
- * is held while this instance may be cut off. A held call runs outside its caller's
- * transaction. Up to 1,024 calls wait, and dropped ones are logged. A waiting call is
- * dropped if its node is up again. With a fixed node name, that can be a new process,
- * which should release its own work when it starts.
+ * waits up to 5 s for the other candidates, and is held while this instance may be cut
+ * off. A held call runs outside its caller's transaction. Up to 1,024 calls wait, and
+ * dropped ones are logged. A waiting call is dropped if its node is up again. With a
+ * fixed node name, that can be a new process, which should release its own work when it
+ * starts.
  * <p>
  * A listener is skipped for an event with the reason {@code STOPPED}, whose node may be
  * alive. Give it the event as its parameter. Otherwise it is also called for a node that

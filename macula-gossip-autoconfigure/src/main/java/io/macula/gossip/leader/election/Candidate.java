@@ -332,6 +332,10 @@ final class Candidate {
 		reportIf(this.jobs.declare(job, this.wallClock.getAsLong()));
 	}
 
+	void declareOther(String method) {
+		reportIf(this.jobs.otherMethods().add(method));
+	}
+
 	private void reportIf(boolean changed) {
 		if (changed && this.election != null) {
 			this.election.renew();

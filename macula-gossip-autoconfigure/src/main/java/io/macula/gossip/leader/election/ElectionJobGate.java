@@ -145,6 +145,13 @@ final class ElectionJobGate implements JobGate {
 	}
 
 	@Override
+	public void declareOther(String method) {
+		synchronized (this.runner) {
+			this.candidate.declareOther(method);
+		}
+	}
+
+	@Override
 	public boolean wasStartedElsewhere(String job) {
 		synchronized (this.runner) {
 			return this.candidate.jobs().wasStartedElsewhere(job);

@@ -3,7 +3,6 @@ package io.macula.gossip.leader.election;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 import io.macula.gossip.NodeName;
 import org.apache.commons.logging.Log;
@@ -35,13 +34,7 @@ final class FullerCandidates {
 	 * follow.
 	 */
 	void check(Election election, long now) {
-		Map.Entry<NodeName, Claim> own = Map.entry(election.self(), election.claim());
-		NodeName fuller = election.claims()
-			.filter((other) -> hasMoreJobs(other.getValue()) && own.getValue().hasTicket()
-					&& mayLead(other.getValue(), election) && Claim.RANK.compare(own, other) < 0)
-			.map(Map.Entry::getKey)
-			.findFirst()
-			.orElse(null);
+		NodeName fuller = find(election);
 		this.since = (fuller != null) ? Objects.requireNonNullElse(this.since, now) : null;
 		boolean leader = election.isLeader(now);
 		if (this.since != null
@@ -55,10 +48,29 @@ final class FullerCandidates {
 		}
 	}
 
-	private boolean hasMoreJobs(Claim other) {
-		Set<String> own = this.jobs.declared().keySet();
-		Set<String> jobs = other.jobs().inventory().jobs();
-		return jobs.size() > own.size() && jobs.containsAll(own);
+	/**
+	 * The lead passes to each candidate in between, so those must have all the jobs too.
+	 */
+	private @Nullable NodeName find(Election election) {
+		int jobs = this.jobs.declared().size();
+		if (election.claims().noneMatch((other) -> inventory(other).jobs().size() > jobs)) {
+			return null;
+		}
+		Map.Entry<NodeName, Claim> own = Map.entry(election.self(), election.claim());
+		JobInventory inventory = this.jobs.inventory();
+		return election.claims()
+			.filter((other) -> own.getValue().hasTicket() && mayLead(other.getValue(), election)
+					&& Claim.RANK.compare(own, other) < 0)
+			.sorted(Claim.RANK)
+			.takeWhile((other) -> inventory(other).includes(inventory))
+			.filter((other) -> inventory(other).jobs().size() > jobs)
+			.map(Map.Entry::getKey)
+			.findFirst()
+			.orElse(null);
+	}
+
+	private static JobInventory inventory(Map.Entry<NodeName, Claim> candidate) {
+		return candidate.getValue().jobs().inventory();
 	}
 
 	private static boolean mayLead(Claim other, Election election) {

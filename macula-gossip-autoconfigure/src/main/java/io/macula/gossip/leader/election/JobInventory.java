@@ -20,8 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param cronRuns for each of its {@linkplain CronSchedule#key() schedules}, the time up
  * to which the runs are accounted for, in milliseconds since the epoch; until then, the
  * negated time since which the schedule is known
+ * @param otherMethods the names of its other {@code @LeaderOnly} methods, such as
+ * listeners and those that a scheduler's task calls
  */
-record JobInventory(Set<String> jobs, Map<String, Long> cronRuns) {
+record JobInventory(Set<String> jobs, Map<String, Long> cronRuns, Set<String> otherMethods) {
 
 	/** Fills the first element, which nobody reads. */
 	private static final Term UNUSED = BinaryTerm.ofUtf8("-");
@@ -29,6 +31,15 @@ record JobInventory(Set<String> jobs, Map<String, Long> cronRuns) {
 	JobInventory {
 		jobs = Set.copyOf(jobs);
 		cronRuns = Map.copyOf(cronRuns);
+		otherMethods = Set.copyOf(otherMethods);
+	}
+
+	/**
+	 * Return whether this instance can do all that another does as the leader.
+	 */
+	boolean includes(JobInventory other) {
+		return this.jobs.containsAll(other.jobs) && other.otherMethods.stream()
+			.allMatch((method) -> this.otherMethods.contains(method) || this.jobs.contains(method));
 	}
 
 	Term toTerm() {
@@ -36,7 +47,8 @@ record JobInventory(Set<String> jobs, Map<String, Long> cronRuns) {
 				ListTerm.of(this.cronRuns.entrySet()
 					.stream()
 					.<Term>map((run) -> TupleTerm.of(BinaryTerm.ofUtf8(run.getKey()), IntegerTerm.of(run.getValue())))
-					.toList()));
+					.toList()),
+				JobReport.toTerm(this.otherMethods));
 	}
 
 	static @Nullable JobInventory read(Term term) {
@@ -50,7 +62,8 @@ record JobInventory(Set<String> jobs, Map<String, Long> cronRuns) {
 				cronRuns.put(String.valueOf(key.utf8()), time.longValue());
 			}
 		});
-		return new JobInventory(JobReport.names(tuple.get(1)), cronRuns);
+		return new JobInventory(JobReport.names(tuple.get(1)), cronRuns,
+				(tuple.size() > 3) ? JobReport.names(tuple.get(3)) : Set.of());
 	}
 
 }

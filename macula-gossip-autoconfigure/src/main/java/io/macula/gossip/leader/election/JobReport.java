@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record JobReport(Set<String> started, Set<String> running, JobInventory inventory) {
 
-	static final JobReport EMPTY = new JobReport(Set.of(), Set.of(), new JobInventory(Set.of(), Map.of()));
+	static final JobReport EMPTY = new JobReport(Set.of(), Set.of(), new JobInventory(Set.of(), Map.of(), Set.of()));
 
 	/**
 	 * Maximum number of jobs that are read from other nodes.

@@ -21,6 +21,8 @@ final class JobState {
 
 	private final Map<String, DeclaredJob> declared = new TreeMap<>();
 
+	private final Set<String> otherMethods = new HashSet<>();
+
 	/** When an instance left while it was still running each job. */
 	private final Map<String, Long> leftRunning = new HashMap<>();
 
@@ -38,12 +40,16 @@ final class JobState {
 		return this.declared;
 	}
 
+	Set<String> otherMethods() {
+		return this.otherMethods;
+	}
+
 	CronRuns cronRuns() {
 		return this.cronRuns;
 	}
 
 	JobInventory inventory() {
-		return new JobInventory(this.declared.keySet(), this.cronRuns.report());
+		return new JobInventory(this.declared.keySet(), this.cronRuns.report(), this.otherMethods);
 	}
 
 	void begin(String job) {

@@ -71,7 +71,9 @@ public final class JobCalls {
 			this.catchUps.keepLostTasks();
 			catchUp.run();
 		}), this.catchUps::execute, new RetryingExecutor(this.listeners), logger);
-		this.keepAlive = new KeepAlive(this.jobs::owesStartUpTasks);
+		// Only SpringApplication makes a context ready, without which it never leads
+		boolean application = context.containsLocalBean("springApplicationArguments");
+		this.keepAlive = new KeepAlive(() -> application && this.jobs.owesStartUpTasks());
 		// Calls that remain at shutdown are reported
 		this.listeners.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
 	}
@@ -90,6 +92,12 @@ public final class JobCalls {
 		}
 	}
 
+	void declareOther(String method) {
+		if (this.context.getBeanProvider(Leadership.class).getIfUnique() instanceof JobGate.Source) {
+			this.jobs.declareOther(method);
+		}
+	}
+
 	@Nullable Object invoke(Job job, ProxyMethodInvocation call) throws Throwable {
 		Caller caller = Caller.of(call);
 		ListenerMethod listener = job.listener();
@@ -104,10 +112,7 @@ public final class JobCalls {
 		}
 		if (Caller.eventOf(call) instanceof NodeDownEvent event && event.getReason() == NodeDownReason.UNRESPONSIVE
 				&& (down != null || (this.jobs.isElectedIn(event.getCluster()) && !JobFrame.isActive()))) {
-			// Another method may need its caller's transaction, so it is held only if it
-			// must be
-			boolean waits = down == null && job.reactive() == null && Caller.isMembershipListener(call);
-			return invokeOrHold(job, caller, call, this.jobs.unlessCutOff(job, NodeDown.of(event), waits));
+			return invokeOrHold(job, caller, call, this.jobs.unlessCutOff(job, event));
 		}
 		if (down != null) {
 			return invokeOrHold(job, caller, call, down);
@@ -141,7 +146,8 @@ public final class JobCalls {
 
 	private @Nullable Object invokeOrHold(Job job, Caller caller, ProxyMethodInvocation call, NodeDown down)
 			throws Throwable {
-		return invoke(job, caller, call, () -> this.jobs.begin(job, down, () -> resume(job, caller, call)));
+		return invoke(job, caller, call,
+				() -> this.jobs.begin(job, down, job.listener() != null, () -> resume(job, caller, call)));
 	}
 
 	/**

@@ -103,6 +103,13 @@ public interface JobGate {
 	}
 
 	/**
+	 * Tell the other instances that this one has a method that is no declared job, such
+	 * as a listener.
+	 */
+	default void declareOther(String method) {
+	}
+
+	/**
 	 * Return whether another leader has started a job since this instance joined.
 	 */
 	default boolean wasStartedElsewhere(String job) {

@@ -14,6 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.leader.LeaderOnly;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -41,8 +42,7 @@ public final class LeaderJobs {
 
 	private final SkippedTasks tasks = new SkippedTasks();
 
-	/** The jobs whose skipped tasks are being repeated. */
-	private final Set<Job> repeating = ConcurrentHashMap.newKeySet();
+	private final ReachChecks reachChecks = new ReachChecks();
 
 	/** The start-up tasks that were skipped here, and have not ended since. */
 	private final Set<Job> unfinished = ConcurrentHashMap.newKeySet();
@@ -72,6 +72,10 @@ public final class LeaderJobs {
 		this.gate.get().declare(job);
 	}
 
+	public void declareOther(String method) {
+		this.gate.get().declareOther(method);
+	}
+
 	void findGate() {
 		this.gate.get();
 	}
@@ -80,17 +84,8 @@ public final class LeaderJobs {
 		this.gate.get().awaitLostLeader();
 	}
 
-	/**
-	 * Make a call for a silent node depend on this instance's not being cut off.
-	 * @param waits whether the caller may block for the answer
-	 */
-	NodeDown unlessCutOff(Job job, NodeDown down, boolean waits) {
-		JobGate gate = this.gate.get();
-		BooleanSupplier reached = gate.checkReach();
-		if (waits && gate.mayBegin(job.name())) {
-			gate.awaitReach(reached);
-		}
-		return down.certainWhen(reached);
+	NodeDown unlessCutOff(Job job, NodeDownEvent event) {
+		return this.reachChecks.departure(this.gate.get(), job, event);
 	}
 
 	boolean isElectedIn(String cluster) {
@@ -165,7 +160,7 @@ public final class LeaderJobs {
 	 */
 	public boolean skipsTask(Job job, BooleanSupplier task, List<?> arguments, Runnable repeat) {
 		JobGate gate = this.gate.get();
-		boolean skips = this.repeating.contains(job) ? task.getAsBoolean()
+		boolean skips = this.tasks.isRepeating(job, arguments) ? task.getAsBoolean()
 				: gate.isStarting() && !gate.mayBegin(job.name()) && !isSettled(job) && task.getAsBoolean()
 						&& this.tasks.add(job, arguments, repeat);
 		if (skips) {
@@ -176,17 +171,20 @@ public final class LeaderJobs {
 	}
 
 	private void repeatTasks(Job job) {
-		this.repeating.add(job);
+		this.tasks.beginRepeating(job);
 		try {
 			if (!this.gate.get().mayBegin(job.name())) {
 				this.tasks.withdraw(job);
 			}
 			else if (!isSettled(job)) {
-				this.tasks.take(job).forEach(Runnable::run);
+				this.tasks.take(job).forEach((arguments, repeat) -> {
+					repeat.run();
+					this.tasks.repeated(job, arguments);
+				});
 			}
 		}
 		finally {
-			this.repeating.remove(job);
+			this.tasks.endRepeating(job);
 		}
 	}
 
@@ -223,13 +221,15 @@ public final class LeaderJobs {
 	/**
 	 * Return whether a listener's call for a node that is down may proceed. If not, it is
 	 * held in case this instance comes to lead.
+	 * @param ordered whether it follows the held calls; those that a listener makes
+	 * itself can be too many to queue
 	 * @param later makes the call without asking again, and then calls {@link #end}
 	 */
-	public boolean begin(Job job, NodeDown down, Runnable later) {
+	public boolean begin(Job job, NodeDown down, boolean ordered, Runnable later) {
 		ListenerMethod listener = job.listener();
 		NodeDownCalls queue = this.nodeDowns.computeIfAbsent((listener != null && listener.async()) ? job.name() : "",
 				(key) -> new NodeDownCalls(this.gate, this.listeners, this.logger));
-		if (down.certain().getAsBoolean() && queue.isIdle() && this.gate.get().begin(job.name(), false)) {
+		if (down.certain().getAsBoolean() && (!ordered || queue.isIdle()) && this.gate.get().begin(job.name(), false)) {
 			return true;
 		}
 		this.skipped.increment();
@@ -283,7 +283,9 @@ public final class LeaderJobs {
 		for (Map.Entry<Job, SkippedCall> call : calls.entrySet()) {
 			Job job = call.getKey();
 			if (isSettled(job)) {
-				take(job);
+				if (take(job) != null) {
+					this.unfinished.remove(job);
+				}
 			}
 			else if (!this.gate.get().mayBegin(job.name())) {
 				// The predecessor still runs it, and start-up tasks keep their order
@@ -305,7 +307,11 @@ public final class LeaderJobs {
 	private void catchUp(Job job) {
 		SkippedCall call = take(job);
 		synchronized (job) {
-			if (call == null || isSettled(job)) {
+			if (call == null) {
+				return;
+			}
+			if (isSettled(job)) {
+				this.unfinished.remove(job);
 				return;
 			}
 			job.beginCatchingUp();
@@ -327,7 +333,6 @@ public final class LeaderJobs {
 	 * A bean is being destroyed, so its runs are no longer owed.
 	 */
 	void forget(Object bean) {
-
 		synchronized (this.owed) {
 			this.owed.forEach((job, call) -> {
 				if (call.bean() == bean) {

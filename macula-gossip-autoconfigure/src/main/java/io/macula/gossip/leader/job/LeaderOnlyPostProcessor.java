@@ -69,7 +69,9 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	private final Set<Class<?>> scanned = ConcurrentHashMap.newKeySet();
 
 	/** The jobs that were found before the leadership could be looked up. */
-	private final Queue<DeclaredJob> found = new ConcurrentLinkedQueue<>();
+	private final Queue<Consumer<JobCalls>> found = new ConcurrentLinkedQueue<>();
+
+	private final Set<String> otherMethods = ConcurrentHashMap.newKeySet();
 
 	/** Whether Spring has passed a bean to this post-processor. */
 	private final AtomicBoolean registered = new AtomicBoolean();
@@ -109,8 +111,8 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	}
 
 	private void declareJobs() {
-		for (DeclaredJob job = this.found.poll(); job != null; job = this.found.poll()) {
-			calls().declare(job);
+		for (Consumer<JobCalls> declaration = this.found.poll(); declaration != null; declaration = this.found.poll()) {
+			declaration.accept(calls());
 		}
 	}
 
@@ -232,7 +234,13 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 				}
 				// A meter that exists from the start shows a job that never succeeds
 				this.statistics.of(job);
-				DeclaredJob.of(job, specific, this.context.getBeanFactory()).ifPresent(this.found::add);
+				DeclaredJob declared = DeclaredJob.of(job, specific, this.context.getBeanFactory()).orElse(null);
+				if (declared != null) {
+					this.found.add((calls) -> calls.declare(declared));
+				}
+				else if (!standalone && this.otherMethods.add(job.name())) {
+					this.found.add((calls) -> calls.declareOther(job.name()));
+				}
 			}, (method) -> !method.isSynthetic() && AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class));
 			if (!standalone && this.scanned.add(type)) {
 				SelfCalls.warnAbout(ClassUtils.getUserClass(type));

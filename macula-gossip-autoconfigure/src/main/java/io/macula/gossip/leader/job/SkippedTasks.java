@@ -1,12 +1,13 @@
 package io.macula.gossip.leader.job;
 
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The calls that a scheduler made before this instance's first election, for methods
@@ -20,6 +21,8 @@ final class SkippedTasks {
 	private final Map<Job, Map<List<?>, Runnable>> calls = new LinkedHashMap<>();
 
 	private final Set<Job> submitted = new HashSet<>();
+
+	private final Map<Job, Set<List<?>>> repeating = new ConcurrentHashMap<>();
 
 	/**
 	 * Keep a call, unless an equal one is kept.
@@ -51,9 +54,31 @@ final class SkippedTasks {
 		this.submitted.remove(job);
 	}
 
-	synchronized Collection<Runnable> take(Job job) {
+	synchronized Map<List<?>, Runnable> take(Job job) {
 		this.submitted.remove(job);
-		return Objects.requireNonNullElse(this.calls.remove(job), Map.<List<?>, Runnable>of()).values();
+		return Objects.requireNonNullElse(this.calls.remove(job), Map.of());
+	}
+
+	synchronized void beginRepeating(Job job) {
+		Set<List<?>> pending = ConcurrentHashMap.newKeySet();
+		pending.addAll(this.calls.getOrDefault(job, Map.of()).keySet());
+		this.repeating.put(job, pending);
+	}
+
+	/**
+	 * Return whether an equal call is being repeated, or is about to be.
+	 */
+	boolean isRepeating(Job job, List<?> arguments) {
+		Set<List<?>> pending = this.repeating.get(job);
+		return pending != null && pending.contains(arguments);
+	}
+
+	void repeated(Job job, List<?> arguments) {
+		Optional.ofNullable(this.repeating.get(job)).ifPresent((pending) -> pending.remove(arguments));
+	}
+
+	void endRepeating(Job job) {
+		this.repeating.remove(job);
 	}
 
 }

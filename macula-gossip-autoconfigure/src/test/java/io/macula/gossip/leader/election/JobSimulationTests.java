@@ -171,6 +171,28 @@ class JobSimulationTests {
 	}
 
 	@Test
+	void leaderShouldNotYieldWhileACandidateWithoutItsJobsIsNext() {
+		SimulatedInstance leader = start(CRON);
+		start(CRON.renamed());
+		start(CRON, TASK);
+		this.application.run(120_000);
+		assertThat(leader.node.isLeader()).isTrue();
+		assertThat(leader.node.timesGranted).isOne();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true", "false" })
+	void leaderShouldYieldOnlyToACandidateThatHasItsOtherMethods(boolean shared) {
+		SimulatedInstance worker = start();
+		worker.node.gate.declareOther("archive.purge");
+		SimulatedInstance web = start(TASK);
+		web.node.gate.declareOther(shared ? "archive.purge" : "index.rebuild");
+		this.application.run(120_000);
+		assertThat(web.node.isLeader()).isEqualTo(shared);
+		assertThat(worker.node.isLeader()).isEqualTo(!shared);
+	}
+
+	@Test
 	void candidateThatIsNotReadyShouldNotMakeTheLeaderYield() {
 		SimulatedInstance web = start(TASK);
 		start(TASK, CRON).node.toggleReadiness();

@@ -86,7 +86,7 @@ final class SimulatedInstance {
 			this.rules.end(this.listener, Caller.CLUSTER);
 		};
 		if (this.rules.begin(this.listener, new NodeDown(name, () -> this.node.isLinked(name),
-				(this.node.isGone(name) && !this.node.hasLeft(name)) ? this.node.gate.checkReach() : () -> true),
+				(this.node.isGone(name) && !this.node.hasLeft(name)) ? this.node.gate.checkReach() : () -> true), true,
 				run)) {
 			run.run();
 		}

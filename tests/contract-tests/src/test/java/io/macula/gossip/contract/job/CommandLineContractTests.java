@@ -18,9 +18,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.env.SimpleCommandLinePropertySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,6 +53,13 @@ class CommandLineContractTests {
 		}
 	}
 
+	@Test
+	void contextThatNeverBecomesReadyShouldNotKeepTheProcessAlive() throws Exception {
+		try (ApplicationProcess tool = start("-Dplain=true")) {
+			assertThat(tool.awaitExit()).as(tool::log).isZero();
+		}
+	}
+
 	private static ApplicationProcess start(String option) {
 		return new ApplicationProcess(ChildProcess.java(option, Tool.class.getName(),
 				"--spring.profiles.active=candidate", "--macula.gossip.interfaces=127.0.0.1", "--macula.gossip.ttl=0",
@@ -60,10 +71,22 @@ class CommandLineContractTests {
 	public static class Tool implements CommandLineRunner {
 
 		public static void main(String[] args) {
+			if (Boolean.getBoolean("plain")) {
+				runWithoutSpringApplication(args);
+				return;
+			}
 			ApplicationContext context = SpringApplication.run(Tool.class, args);
 			if (Boolean.getBoolean("exits")) {
 				System.exit(SpringApplication.exit(context));
 			}
+		}
+
+		private static void runWithoutSpringApplication(String[] args) {
+			AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+			context.getEnvironment().getPropertySources().addFirst(new SimpleCommandLinePropertySource(args));
+			ConfigDataEnvironmentPostProcessor.applyTo(context.getEnvironment());
+			context.register(Tool.class, Refreshed.class);
+			context.refresh();
 		}
 
 		@EventListener
@@ -78,6 +101,15 @@ class CommandLineContractTests {
 		public void run(String... arguments) {
 			LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
 			System.out.println("> migrated once");
+		}
+
+	}
+
+	static class Refreshed {
+
+		@LeaderOnly
+		@EventListener(ContextRefreshedEvent.class)
+		void migrate() {
 		}
 
 	}

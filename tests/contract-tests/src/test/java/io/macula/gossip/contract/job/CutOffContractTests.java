@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import io.macula.gossip.NodeDownEvent;
@@ -30,6 +31,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,6 +43,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("once")
 @Requires(Lan.Possible.class)
 class CutOffContractTests {
+
+	/** More than a queue of held calls takes. */
+	private static final int ORDERS = 2000;
 
 	private final List<ApplicationProcess> instances = new ArrayList<>();
 
@@ -71,6 +76,9 @@ class CutOffContractTests {
 					.atMost(Duration.ofSeconds(20))
 					.until(() -> released("released"), List.of(cut.name())::equals);
 				assertThat(released("passed-on")).containsExactly(cut.name());
+				if (!leader) {
+					assertThat(released("order")).containsExactly("listener first, then " + ORDERS);
+				}
 			}
 			finally {
 				this.instances.forEach(ApplicationProcess::close);
@@ -114,16 +122,35 @@ class CutOffContractTests {
 
 		@EventListener
 		void down(NodeDownEvent event) {
+			boolean first = this.orders.hasReleased();
 			this.orders.passedOn(event.getNode().name());
+			if (first) {
+				AtomicInteger made = new AtomicInteger();
+				IntStream.range(0, ORDERS).forEach((order) -> this.orders.each(made));
+				System.out.println("> order listener first, then " + made);
+			}
 		}
 
 	}
 
 	static class Orders {
 
+		private volatile boolean released;
+
+		boolean hasReleased() {
+			return this.released;
+		}
+
+		@LeaderOnly
+		void each(AtomicInteger made) {
+			made.incrementAndGet();
+		}
+
 		@LeaderOnly
 		@EventListener
+		@Order(0)
 		void release(NodeDownEvent event) {
+			this.released = true;
 			System.out.println("> released " + event.getNode().name());
 		}
 

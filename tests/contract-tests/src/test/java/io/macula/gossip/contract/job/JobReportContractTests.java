@@ -2,6 +2,7 @@ package io.macula.gossip.contract.job;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -93,6 +94,28 @@ class JobReportContractTests {
 		Awaitility.await()
 			.during(Duration.ofMillis(500))
 			.until(() -> outcomes(second, "jobs.run(Runnable)").toList(), List.of(1.0, 0.0)::equals);
+	}
+
+	@Test
+	void taskWithOtherArgumentsShouldRunDuringACatchUpRun() {
+		CompletableFuture<Void> begun = new CompletableFuture<>();
+		CompletableFuture<Void> other = new CompletableFuture<>();
+		ApplicationContext context = this.cluster.startCandidate(Application.class, (beans) -> {
+			beans.registerBean(SchedulingConfigurer.class,
+					() -> (registrar) -> registrar.addFixedRateTask(() -> beans.getBean(Jobs.class).run(() -> {
+						begun.complete(null);
+						other.join();
+					}), Duration.ofDays(1)));
+		}, Scheduler.POOL.property);
+		try {
+			assertThat(begun).succeedsWithin(Duration.ofSeconds(30));
+			context.getBean("taskScheduler", TaskScheduler.class)
+				.schedule(() -> context.getBean(Jobs.class).run(() -> other.complete(null)), Instant.now());
+			assertThat(other).succeedsWithin(Duration.ofSeconds(30));
+		}
+		finally {
+			other.complete(null);
+		}
 	}
 
 	@Test

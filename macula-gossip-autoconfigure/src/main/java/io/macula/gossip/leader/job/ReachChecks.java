@@ -1,0 +1,56 @@
+package io.macula.gossip.leader.job;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.function.BooleanSupplier;
+
+import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.support.OptionalClass;
+import reactor.core.scheduler.Schedulers;
+
+/**
+ * Makes the calls for a silent node depend on this instance's not being cut off. They
+ * share one check, because a listener may make thousands. A caller waits for the answer
+ * if it can, so that its call keeps its order and its transaction. Thread-safe.
+ */
+final class ReachChecks {
+
+	private static final boolean REACTOR = OptionalClass.REACTOR.isPresent();
+
+	private final Map<NodeDownEvent, Check> checks = Collections.synchronizedMap(new WeakHashMap<>());
+
+	NodeDown departure(JobGate gate, Job job, NodeDownEvent event) {
+		Check check = this.checks.computeIfAbsent(event, (first) -> new Check(gate.checkReach()));
+		NodeDown down = NodeDown.of(event);
+		if (job.reactive() == null && !(REACTOR && Schedulers.isInNonBlockingThread()) && gate.mayBegin(job.name())) {
+			check.await(gate, down);
+		}
+		return down.certainWhen(
+				check.returned ? () -> !down.upAgain().getAsBoolean() && check.reached.getAsBoolean() : check.reached);
+	}
+
+	private static final class Check {
+
+		private final BooleanSupplier reached;
+
+		private volatile boolean awaited;
+
+		/** Whether the node came back during the wait, as after a short partition. */
+		private volatile boolean returned;
+
+		Check(BooleanSupplier reached) {
+			this.reached = reached;
+		}
+
+		void await(JobGate gate, NodeDown down) {
+			if (!this.awaited && !this.reached.getAsBoolean()) {
+				gate.awaitReach(this.reached);
+				this.returned = down.upAgain().getAsBoolean();
+			}
+			this.awaited = true;
+		}
+
+	}
+
+}
