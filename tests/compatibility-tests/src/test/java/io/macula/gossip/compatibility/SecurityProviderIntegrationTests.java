@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -58,7 +57,7 @@ class SecurityProviderIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "bcprov-jdk18on", "bctls-jdk18on bcprov-jdk18on bcutil-jdk18on" })
+	@ValueSource(strings = { "bcprov-jdk18on", "bctls-jdk18on bcprov-jdk18on bcutil-jdk18on", "bc-fips" })
 	void whenBouncyCastleIsTheFirstProviderShouldEncryptLinks(String jars) throws Exception {
 		try (Node node = start(jars, "SSLv3")) {
 			node.awaitLinkWith(ordinary);
@@ -68,9 +67,9 @@ class SecurityProviderIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "bc-fips,SSLv3", "'',Ed25519", "'',TLSv1.3" })
-	void nodeThatCannotEncryptShouldNotLinkAndBeDown(String jars, String disabled) throws Exception {
-		try (Node limited = start(jars, disabled, "-Dmanagement.endpoint.health.status.http-mapping.down=200")) {
+	@ValueSource(strings = { "Ed25519", "TLSv1.3" })
+	void nodeThatCannotEncryptShouldNotLinkAndBeDown(String disabled) throws Exception {
+		try (Node limited = start("", disabled, "-Dmanagement.endpoint.health.status.http-mapping.down=200")) {
 			limited.awaitStart();
 			Awaitility.await()
 				.untilAsserted(
