@@ -121,7 +121,7 @@ class MigrationTests {
 				.satisfies((instance) -> assertThat(instance.getMetadata())
 					.containsAllEntriesOf(Map.of("early", "yes", "late", "yes", "user.password", "hush"))));
 		for (String path : List.of("/actuator/gossip", "/actuator/gossipdashboard/data")) {
-			assertThat(Applications.get(Applications.port(admin), path)).contains("user.password", "amqp://guest:")
+			assertThat(Applications.get(Applications.port(admin), path)).contains("user.password", "broker")
 				.doesNotContain("hush");
 		}
 	}
