@@ -93,6 +93,8 @@ class OwnServiceTests {
 		Leadership other = this.cluster.start("orders", Listening.class, leader, HandoverLog.DEBUG)
 			.getBean(Leadership.class);
 		Awaitility.await().until(() -> other.getLeader().equals(Optional.of(Cluster.name(own))));
+		// Before that, the leader could queue first again
+		Awaitility.await().until(() -> output.toString().contains("Took ticket 2"));
 		own.getBean(Leadership.class).yield();
 		Awaitility.await().until(other::isLeader);
 		HandoverLog.assertReleased(output);
