@@ -107,13 +107,14 @@ class ShopTests {
 	}
 
 	@Test
-	void whenABlockingApiIsUsedInAReactiveTransactionShouldWarnOnceAndSuggestTheFix(CapturedOutput output) {
+	void whenABlockingApiIsUsedInAReactiveTransactionShouldNameTheFix(CapturedOutput output) {
 		request(this.here, "POST", "/wrong/apple").join();
 		request(this.here, "POST", "/wrong/apple").join();
-		for (String advice : List.of("Use ReactiveClusterEventPublisher", "put @CacheEvict on a method that returns")) {
-			assertThat(output.getOut()).containsOnlyOnce(advice);
-			assertThat(get(this.here, "/actuator/gossip/default")).contains(advice);
-		}
+		assertThat(output).contains("was not published", "Use ReactiveClusterEventPublisher");
+		assertThat(controller(this.here).getReceived()).isEmpty();
+		String advice = "put @CacheEvict on a method that returns";
+		assertThat(output.getOut()).containsOnlyOnce(advice);
+		assertThat(get(this.here, "/actuator/gossip/default")).contains(advice);
 	}
 
 	@Test
