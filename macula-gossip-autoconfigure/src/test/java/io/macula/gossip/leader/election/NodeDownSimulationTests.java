@@ -28,7 +28,7 @@ class NodeDownSimulationTests {
 
 	@Test
 	void nodeDownListenerShouldRunOnceForEachInstanceThatCrashesOrStops() {
-		for (int seed = 0; seed < Integer.getInteger("gossip.test.seeds", 150); seed++) {
+		for (int seed : seeds()) {
 			Random random = new Random(new SplittableRandom(seed).nextLong());
 			List<SimulatedInstance> all = start(random, 1, SimulatedElection.size(random));
 			List<NodeName> gone = new ArrayList<>();
@@ -59,7 +59,7 @@ class NodeDownSimulationTests {
 	@Test
 	@Timeout(value = 2, unit = TimeUnit.HOURS)
 	void minorityThatIsCutOffShouldReleaseNobodyAndBeReleasedOnce() {
-		for (int seed = 0; seed < Integer.getInteger("gossip.test.seeds", 150); seed++) {
+		for (int seed : seeds()) {
 			Random random = new Random(new SplittableRandom(seed).nextLong());
 			int size = SimulatedElection.size(random);
 			List<SimulatedInstance> all = new ArrayList<>(start(random, random.nextBoolean() ? 1 : size / 2 + 1, size));
@@ -154,6 +154,11 @@ class NodeDownSimulationTests {
 		this.application.run(9_000);
 		assertThat(only.released).isEqualTo(nodes.subList(6, 1030));
 		assertThat(only.node.log).singleElement().asString().startsWith("WARN More than 1024");
+	}
+
+	private static int[] seeds() {
+		int first = Integer.getInteger("gossip.test.seed", 0);
+		return IntStream.range(first, first + Integer.getInteger("gossip.test.seeds", 150)).toArray();
 	}
 
 	private List<SimulatedInstance> start(Random random, int minimum, int instances) {
