@@ -128,6 +128,9 @@ final class JobHistory {
 			// Spring does not trigger a job while its previous run is waiting or
 			// executing. A run that falls due during that time does not count as missed.
 			boolean covered = runs.stream().anyMatch((run) -> run.due <= due && due <= run.end);
+			// If an instance exits during a run, the leader takes the job to be running
+			// until it sees the link close.
+			covered |= runs.stream().anyMatch((run) -> run.interrupted && run.due <= due && due - 500 <= run.end);
 			// An old leader may become unreachable while it is running the job. The new
 			// leader assumes that the job is still running until it detects the failure.
 			// So accept skipped runs for up to 7 s after the old leader's run ends.

@@ -113,7 +113,10 @@ final class SimulatedInstance {
 
 	void exited() {
 		this.rules.close();
-		this.runs.forEach((run) -> run.end = Math.min(run.end, now()));
+		this.runs.stream().filter((run) -> run.end > now()).forEach((run) -> {
+			run.end = now();
+			run.interrupted = true;
+		});
 	}
 
 	private void schedule(SimulatedJob job, long due) {
@@ -171,6 +174,8 @@ final class SimulatedInstance {
 		long end = Long.MAX_VALUE;
 
 		boolean outlastedTerm;
+
+		boolean interrupted;
 
 		Run(SimulatedJob job, long due) {
 			this.job = job;
