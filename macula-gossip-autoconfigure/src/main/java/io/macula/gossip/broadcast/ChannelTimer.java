@@ -33,7 +33,7 @@ class ChannelTimer {
 	 */
 	boolean schedule(Runnable task, long nanos) {
 		try {
-			this.timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
+			submit(task, nanos);
 			return true;
 		}
 		catch (RejectedExecutionException | Error ex) {
@@ -46,7 +46,7 @@ class ChannelTimer {
 	 * timer is closed.
 	 */
 	void scheduleOrKeep(Runnable task, long nanos) {
-		keep(task, (kept) -> this.timer.schedule(kept, nanos, TimeUnit.NANOSECONDS));
+		keep(task, (kept) -> submit(kept, nanos));
 	}
 
 	/**
@@ -55,8 +55,16 @@ class ChannelTimer {
 	void scheduleRetry(Runnable task, long nanos) {
 		keep(task, (kept) -> {
 			this.retries.removeIf(Future::isDone);
-			this.retries.add(this.timer.schedule(kept, nanos, TimeUnit.NANOSECONDS));
+			this.retries.add(submit(kept, nanos));
 		});
+	}
+
+	/**
+	 * One call at a time, or it could count on the thread that another is failing to
+	 * start, and its task would wait until one can.
+	 */
+	private synchronized Future<?> submit(Runnable task, long nanos) {
+		return this.timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
 	}
 
 	private static void keep(Runnable task, Executor scheduler) {
