@@ -250,6 +250,11 @@ public final class Conversion {
 			throw new UnreadableMessageException(
 					"The message is JSON, but no converter is available; add spring-boot-starter-jackson or define a GossipMessageConverter bean");
 		}
+		if (json.length > JsonLimits.MAX_READ_BYTES) {
+			throw new UnreadableMessageException(
+					"The JSON message exceeds a tenth of the heap, %d bytes. Send less, or raise -Xmx"
+						.formatted(JsonLimits.MAX_READ_BYTES));
+		}
 		try {
 			return converter.readLeniently(json, type.getType());
 		}

@@ -22,6 +22,12 @@ public final class JsonLimits {
 	public static final long MAX_CONVERTED_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
 	/**
+	 * Maximum size of received JSON. Reading a long text takes about six times as much
+	 * memory.
+	 */
+	public static final long MAX_READ_BYTES = Runtime.getRuntime().maxMemory() / 10;
+
+	/**
 	 * A control character takes the most, as an escape.
 	 */
 	private static final int MAX_CHARACTER_BYTES = 6;

@@ -123,8 +123,9 @@ class LargeInputContractTests {
 			Function<Object, CompletableFuture<Integer>> length = (note) -> cluster.getMessenger()
 				.call(RECEIVER, "length", note, Integer.class, Duration.ofSeconds(30));
 			String text = "a".repeat(15 * MIB);
+			assertThat(length.apply(new Receiver.Note("a".repeat(8 * MIB))).get()).isEqualTo(8 * MIB);
 			for (Object note : List.of(Map.of("text", text), new Receiver.Note(text))) {
-				assertThat(length.apply(note).exceptionally((failure) -> 0).get()).isIn(0, text.length());
+				assertThat(length.apply(note).exceptionally((failure) -> 0).get()).isZero();
 				assertThat(length.apply(Map.of("text", "next"))).as(this.receiver::log)
 					.succeedsWithin(Duration.ofMinutes(1))
 					.isEqualTo(4);
