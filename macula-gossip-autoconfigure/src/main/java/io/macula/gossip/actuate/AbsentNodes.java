@@ -44,8 +44,14 @@ final class AbsentNodes {
 			.sorted(Comparator.comparing(DepartedNode::at).reversed())
 			.collect(Collectors.partitioningBy((each) -> ServiceInternals.of(service).hasLeft(each.node().name())));
 		List<DepartedNode> missing = absent.getOrDefault(false, List.of());
+		// A node that cannot link is heard again and again, so an order by time would
+		// keep changing
+		List<DepartedNode> listed = missing.stream()
+			.limit(MAX_LISTED)
+			.sorted(Comparator.comparing((each) -> each.node().name()))
+			.toList();
 		return Map.of("missingCount", missing.size(), "missing",
-				describe(missing, (each) -> String.join(" ", service.explain(each.node().name()))), "left",
+				describe(listed, (each) -> String.join(" ", service.explain(each.node().name()))), "left",
 				describe(absent.getOrDefault(true, List.of()), (each) -> "Left at " + each.at() + "."), "refused",
 				refusals(service).map((refusal) -> Map.of("node", refusal.source().getHostAddress(), "why",
 						"Its datagrams are refused, last at %s: %s".formatted(refusal.lastAt(), refusal.explanation())))
@@ -91,7 +97,8 @@ final class AbsentNodes {
 	}
 
 	private static Stream<GossipRefusal> refusals(GossipClusterService service) {
-		return service.getStatus().refusals().stream().filter(Explanation::isCurrent);
+		Duration interval = ServiceInternals.of(service).interval();
+		return service.getStatus().refusals().stream().filter((refusal) -> Explanation.isCurrent(refusal, interval));
 	}
 
 	private static List<Map<String, Object>> describe(List<DepartedNode> nodes, Function<DepartedNode, String> why) {

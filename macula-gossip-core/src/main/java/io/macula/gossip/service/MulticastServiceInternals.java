@@ -122,6 +122,11 @@ final class MulticastServiceInternals implements ServiceInternals {
 	}
 
 	@Override
+	public Duration interval() {
+		return this.settings.interval();
+	}
+
+	@Override
 	public List<DepartedNode> departures() {
 		GossipSession current = this.session.get();
 		return (current != null) ? current.queries().departures() : List.of();

@@ -98,6 +98,13 @@ public interface ServiceInternals {
 	}
 
 	/**
+	 * Return the announcement interval, or zero if it is unknown.
+	 */
+	default Duration interval() {
+		return Duration.ZERO;
+	}
+
+	/**
 	 * Return the latest departures, including those of nodes that are no longer members.
 	 */
 	default List<DepartedNode> departures() {

@@ -60,13 +60,14 @@ function withAges(text, now) {
 	});
 }
 
-function matches(...texts) {
+/**
+ * Each word of the filter must be in the texts or, as key=value, in the entries.
+ */
+function matches(texts, entries) {
 	const text = texts.join(' ').toLowerCase();
-	return byId('filter').value.toLowerCase().split(/\s+/).every((word) => text.includes(word));
-}
-
-function entries(metadata) {
-	return Object.entries(metadata ?? {}).map(([key, value]) => `${key}=${value}`);
+	const pairs = entries.map(([key, value]) => `${key}=${value}`).join(' ').toLowerCase();
+	return byId('filter').value.toLowerCase().split(/\s+/)
+		.every((word) => text.includes(word) || word.includes('=') && pairs.includes(word));
 }
 
 function createRow(node) {
@@ -84,8 +85,9 @@ function updateRow(row, instance, self) {
 	const [application, node, state, version, starter, zone, leader, uptime, link] = row.cells;
 	row.dataset.state = instance.state;
 	row.classList.toggle('self', instance.node === self);
-	row.hidden = !matches(instance.application, instance.node, instance.state, instance.version, instance.address,
-		instance.starter, instance.link, instance.leader ? 'leader' : '', ...entries(instance.metadata));
+	row.hidden = !matches([instance.application, instance.node, instance.state, instance.version, instance.address,
+		instance.link, instance.leader ? 'leader' : '', ...Object.values(instance.metadata ?? {})],
+		[['starter', instance.starter ?? ''], ...Object.entries(instance.metadata ?? {})]);
 	setText(application, instance.application || '(no name)');
 	setText(node.querySelector('.pod'), instance.metadata?.pod ? `pod ${instance.metadata.pod}` : '');
 	setText(state, instance.state);
@@ -130,7 +132,8 @@ function renderInstances(cluster) {
  * List the nodes that match the filter, and return a sentence on the others.
  */
 function showAbsent(target, nodes, now) {
-	const shown = nodes.filter(({ node, application, metadata, why }) => matches(node, application, why, ...entries(metadata)))
+	const shown = nodes
+		.filter(({ node, application, metadata = {}, why }) => matches([node, application, why, ...Object.values(metadata)], Object.entries(metadata)))
 		.map(({ node, metadata, why }) => ({ node, pod: metadata?.pod, why: withAges(why, now) }));
 	show(target, shown, ({ node, pod, why }) => {
 		const item = element('li', element('b', node), pod ? ` (pod ${pod}) ` : ' ', why);

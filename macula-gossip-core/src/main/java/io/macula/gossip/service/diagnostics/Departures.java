@@ -3,6 +3,8 @@ package io.macula.gossip.service.diagnostics;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,14 +112,32 @@ public final class Departures {
 			.toList();
 	}
 
+	/**
+	 * Keep the shortest entries that fit, such as the pod's name and the zone.
+	 */
 	private static GossipNode withoutLargeMetadata(GossipNode node) {
-		int chars = node.metadata()
+		Map<String, String> kept = new HashMap<>();
+		int chars = 0;
+		for (Map.Entry<String, String> entry : node.metadata()
 			.entrySet()
 			.stream()
-			.mapToInt((entry) -> entry.getKey().length() + entry.getValue().length())
-			.sum();
-		return (chars <= MAX_METADATA_CHARS) ? node
-				: GossipNode.builder(node.name()).application(node.application()).address(node.address()).build();
+			.sorted(Comparator.comparingInt(Departures::length))
+			.toList()) {
+			chars += length(entry);
+			if (chars > MAX_METADATA_CHARS) {
+				return GossipNode.builder(node.name())
+					.application(node.application())
+					.address(node.address())
+					.metadata(kept)
+					.build();
+			}
+			kept.put(entry.getKey(), entry.getValue());
+		}
+		return node;
+	}
+
+	private static int length(Map.Entry<String, String> entry) {
+		return entry.getKey().length() + entry.getValue().length();
 	}
 
 	/**

@@ -28,27 +28,32 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Explanation {
 
-	/** A sender that is still refused announces itself again within this time. */
-	private static final Duration CURRENT_REFUSAL = Duration.ofSeconds(15);
+	/** A sender that is still refused announces itself again within these intervals. */
+	private static final int REFUSAL_INTERVALS = 3;
+
+	private static final long MIN_REFUSAL_MILLIS = 15_000;
 
 	private final NodeName name;
 
 	private final GossipStatus status;
+
+	private final Duration interval;
 
 	/** Whether this node has peers and runs in Kubernetes. */
 	private final boolean inPod;
 
 	private final List<String> sentences = new ArrayList<>();
 
-	private Explanation(NodeName name, GossipStatus status, boolean inPod) {
+	private Explanation(NodeName name, GossipStatus status, Duration interval, boolean inPod) {
 		this.name = name;
 		this.status = status;
+		this.interval = interval;
 		this.inPod = inPod;
 	}
 
 	public static List<String> of(NodeName name, @Nullable NodeName self, @Nullable GossipNode node,
-			GossipStatus status, boolean inPod) {
-		Explanation explanation = new Explanation(name, status, inPod);
+			GossipStatus status, Duration interval, boolean inPod) {
+		Explanation explanation = new Explanation(name, status, interval, inPod);
 		explanation.explain(self, node);
 		return List.copyOf(explanation.sentences);
 	}
@@ -63,9 +68,12 @@ public final class Explanation {
 
 	/**
 	 * Return whether a refusal is recent enough to say something about the present.
+	 * @param refusal the refusal
+	 * @param interval this node's announcement interval
 	 */
-	public static boolean isCurrent(GossipRefusal refusal) {
-		return refusal.lastAt().plus(CURRENT_REFUSAL).isAfter(Instant.now());
+	public static boolean isCurrent(GossipRefusal refusal, Duration interval) {
+		long millis = Math.max(REFUSAL_INTERVALS * interval.toMillis(), MIN_REFUSAL_MILLIS);
+		return refusal.lastAt().plusMillis(millis).isAfter(Instant.now());
 	}
 
 	private void explain(@Nullable NodeName self, @Nullable GossipNode node) {
@@ -148,7 +156,7 @@ public final class Explanation {
 	private boolean addRefusals(@Nullable InetAddress host) {
 		boolean refused = false;
 		for (GossipRefusal refusal : this.status.refusals()) {
-			if (refusal.reason() != AnnouncementResult.CONFLICT && isCurrent(refusal)
+			if (refusal.reason() != AnnouncementResult.CONFLICT && isCurrent(refusal, this.interval)
 					&& (host == null || host.equals(refusal.source()))) {
 				add("Datagrams from %s were refused %d times, last at %s: %s", refusal.source().getHostAddress(),
 						refusal.count(), refusal.lastAt(), refusal.explanation());

@@ -94,8 +94,8 @@ public final class SessionQueries {
 		if (departure != null) {
 			return Stream.concat(Stream.of(departure), status.problems().stream()).toList();
 		}
-		List<String> sentences = new ArrayList<>(
-				Explanation.of(name, self, (member != null) ? current(member) : null, status, this.peers.isInPod()));
+		List<String> sentences = new ArrayList<>(Explanation.of(name, self, (member != null) ? current(member) : null,
+				status, this.state.settings().interval(), this.peers.isInPod()));
 		sentences.addAll(this.links.rareCauses(name));
 		String unregistered = this.state.diagnosis()
 			.registration()

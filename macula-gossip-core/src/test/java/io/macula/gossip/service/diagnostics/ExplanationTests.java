@@ -2,6 +2,7 @@ package io.macula.gossip.service.diagnostics;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -27,6 +28,8 @@ class ExplanationTests {
 	private static final InetSocketAddress GROUP = new InetSocketAddress("230.1.1.251", 45892);
 
 	private static final Instant TIME = Instant.parse("2026-11-23T10:00:00Z");
+
+	private static final Duration INTERVAL = Duration.ofMillis(1500);
 
 	private static final NodeName SELF = NodeName.of("a@127.0.0.1");
 
@@ -129,15 +132,17 @@ class ExplanationTests {
 	@Test
 	void whenServiceIsNotRunningShouldSaySo() {
 		GossipStatus stopped = GossipStatus.builder(GROUP).running(false).build();
-		assertThat(Explanation.of(NEAR, null, null, stopped, false)).singleElement().asString().contains("not running");
+		assertThat(Explanation.of(NEAR, null, null, stopped, INTERVAL, false)).singleElement()
+			.asString()
+			.contains("not running");
 	}
 
 	private List<String> explain(NodeName name) {
-		return Explanation.of(name, SELF, null, status(), false);
+		return Explanation.of(name, SELF, null, status(), INTERVAL, false);
 	}
 
 	private List<String> explain(GossipNode node) {
-		return Explanation.of(node.name(), SELF, node, status(), false);
+		return Explanation.of(node.name(), SELF, node, status(), INTERVAL, false);
 	}
 
 	private GossipStatus status() {

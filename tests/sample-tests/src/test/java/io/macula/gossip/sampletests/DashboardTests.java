@@ -127,6 +127,49 @@ class DashboardTests {
 	}
 
 	@Test
+	void withALongIntervalShouldListARefusedSenderBetweenItsAnnouncements() {
+		open(this.nodes.start("page", 0, "--macula.gossip.secret=right", "--macula.gossip.interval=30s"));
+		this.nodes.start("wrong", 0, "--macula.gossip.secret=wrong", "--macula.gossip.interval=30s").close();
+		this.browser.await("#ask-name").sendKeys("wrong@127.0.0.1", Keys.ENTER);
+		Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+			assertThat(this.browser.text("#missing")).containsPattern("last (1[7-9]|[2-9]\\d) s ago");
+			assertThat(this.browser.text("#why")).contains("were refused");
+		});
+	}
+
+	@Test
+	void filterShouldMatchKeysAndTheStarterOnlyWithAnEqualsSign() {
+		open(this.nodes.start("page", 0, "--macula.gossip.metadata.canary=false"));
+		this.nodes.start("other", 0, "--macula.gossip.metadata.track=canary");
+		this.browser.await(row("other@127.0.0.1") + "[data-state=ready]");
+		String starter = this.browser.text(row("page@127.0.0.1") + " [data-label=Starter]");
+		Map.of("canary", "other", "canary=false", "page", starter, "", "starter=" + starter + " page", "page")
+			.forEach((filter, shown) -> {
+				this.browser.await("#filter").sendKeys(Keys.chord(Keys.CONTROL, "a"), filter);
+				assertThat(this.browser.eval("[...document.querySelectorAll('#instances tr:not([hidden])')]"
+						+ ".map((each) => each.dataset.node.split('@')[0]).join()"))
+					.as(filter)
+					.isEqualTo(shown);
+			});
+	}
+
+	@Test
+	void missingNodesShouldBeSortedByName() {
+		open(this.nodes.start("page", 0));
+		for (String name : List.of("a", "b", "c")) {
+			// With another cookie, it announces itself and cannot link
+			this.nodes.start(name, 0, "--macula.gossip.distribution.cookie=other");
+		}
+		awaitText("#missing", "c@127.0.0.1");
+		Awaitility.await()
+			.during(Duration.ofSeconds(5))
+			.atMost(Duration.ofSeconds(20))
+			.untilAsserted(() -> assertThat(this.browser
+				.eval("[...document.querySelectorAll('#missing [data-node*=\"@\"]')].map((each) => each.dataset.node)"))
+				.isEqualTo(List.of("a@127.0.0.1", "b@127.0.0.1", "c@127.0.0.1")));
+	}
+
+	@Test
 	void longNamesShouldStayReadable() {
 		open(this.nodes.start("page", 0, "--spring.application.name=" + "a".repeat(40),
 				"--macula.gossip.metadata." + "k".repeat(55) + "=a-short-value"));
@@ -210,7 +253,8 @@ class DashboardTests {
 		open(this.nodes.start("page", 0));
 		String name = "orders@127.0.0.1";
 		ConfigurableApplicationContext pod = this.nodes.startNamed(name, 0, "--spring.main.cloud-platform=kubernetes",
-				"--HOSTNAME=orders-6ccb64956-jmggd");
+				"--HOSTNAME=orders-6ccb64956-jmggd", "--macula.gossip.metadata.a=" + "a".repeat(800),
+				"--macula.gossip.metadata.b=" + "b".repeat(800), "--macula.gossip.metadata.c=" + "c".repeat(800));
 		awaitText(row(name) + " .pod", "pod orders-6ccb64956-jmggd");
 		pod.close();
 		awaitText("#left", name);
