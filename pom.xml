@@ -65,6 +65,8 @@
 		<maven.javadoc.skip>true</maven.javadoc.skip>
 		<!-- Test output goes to target/surefire-reports -->
 		<maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+		<!-- A key in the user's shell, as the README sets one, must not reach the tests -->
+		<key.variables>MACULA_GOSSIP_SECRET,MACULA_COOKIE,RELEASE_COOKIE,ERLANG_COOKIE</key.variables>
 		<fork.timeout>1200</fork.timeout>
 
 		<spring-boot.version>4.2.0</spring-boot.version>
@@ -194,6 +196,7 @@
 							<exclude>**/*IntegrationTests.java</exclude>
 						</excludes>
 						<excludedGroups>${excluded.groups}</excludedGroups>
+						<excludedEnvironmentVariables>${key.variables}</excludedEnvironmentVariables>
 						<argLine>@{argLine} -Xshare:auto ${test.argLine}</argLine>
 						<!-- otherwise Spring Cloud asks DNS for the name of this machine's address -->
 						<environmentVariables>
@@ -219,6 +222,7 @@
 							<include>**/*IT.java</include>
 						</includes>
 						<excludedGroups>${excluded.groups}</excludedGroups>
+						<excludedEnvironmentVariables>${key.variables}</excludedEnvironmentVariables>
 						<!-- otherwise Spring Cloud asks DNS for the name of this machine's address -->
 						<environmentVariables>
 							<SPRING_CLOUD_INETUTILS_IGNOREDINTERFACES>.*</SPRING_CLOUD_INETUTILS_IGNOREDINTERFACES>
