@@ -17,14 +17,19 @@ import io.macula.gossip.concurrent.RetryingExecutor;
  */
 class ChannelTimer {
 
-	private final OwnedThreads timerThread = new OwnedThreads();
+	private final OwnedThreads timerThread;
 
 	private final ScheduledThreadPoolExecutor timer;
 
 	private final Set<Future<?>> retries = ConcurrentHashMap.newKeySet();
 
 	ChannelTimer(Channel channel) {
-		this.timer = this.timerThread.timer("gossip-broadcast-" + channel.label() + "-timer-");
+		this(channel, new OwnedThreads());
+	}
+
+	ChannelTimer(Channel channel, OwnedThreads timerThread) {
+		this.timerThread = timerThread;
+		this.timer = timerThread.timer("gossip-broadcast-" + channel.label() + "-timer-");
 	}
 
 	/**
