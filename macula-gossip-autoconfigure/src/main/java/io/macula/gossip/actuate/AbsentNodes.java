@@ -44,6 +44,7 @@ final class AbsentNodes {
 			.sorted(Comparator.comparing(DepartedNode::at).reversed())
 			.collect(Collectors.partitioningBy((each) -> ServiceInternals.of(service).hasLeft(each.node().name())));
 		List<DepartedNode> missing = absent.getOrDefault(false, List.of());
+		List<DepartedNode> left = absent.getOrDefault(true, List.of());
 		// A node that cannot link is heard again and again, so an order by time would
 		// keep changing
 		List<DepartedNode> listed = missing.stream()
@@ -51,8 +52,8 @@ final class AbsentNodes {
 			.sorted(Comparator.comparing((each) -> each.node().name()))
 			.toList();
 		return Map.of("missingCount", missing.size(), "missing",
-				describe(listed, (each) -> String.join(" ", service.explain(each.node().name()))), "left",
-				describe(absent.getOrDefault(true, List.of()), (each) -> "Left at " + each.at() + "."), "refused",
+				describe(listed, (each) -> String.join(" ", service.explain(each.node().name()))), "leftCount",
+				left.size(), "left", describe(left, (each) -> "Left at " + each.at() + "."), "refused",
 				refusals(service).map((refusal) -> Map.of("node", refusal.source().getHostAddress(), "why",
 						"Its datagrams are refused, last at %s: %s".formatted(refusal.lastAt(), refusal.explanation())))
 					.toList(),

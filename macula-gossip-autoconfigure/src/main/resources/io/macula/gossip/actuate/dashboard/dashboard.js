@@ -143,14 +143,22 @@ function showAbsent(target, nodes, now) {
 	return shown.length < nodes.length ? `The filter hides ${nodes.length - shown.length}. ` : '';
 }
 
+/**
+ * Return a sentence on the nodes that the server has counted and not sent.
+ */
+function omitted(total = 0, listed = []) {
+	const more = total - listed.length;
+	return more > 0 ? `${more} more ${more === 1 ? 'is' : 'are'} not listed.` : '';
+}
+
 function renderMissing(cluster) {
 	const missing = [...cluster.missing ?? [], ...cluster.refused ?? []];
 	const hidden = showAbsent(byId('missing'), missing, cluster.now);
-	setText(byId('left-summary'), showAbsent(byId('left'), cluster.left ?? [], cluster.now));
+	setText(byId('left-summary'), showAbsent(byId('left'), cluster.left ?? [], cluster.now)
+		+ omitted(cluster.leftCount, cluster.left));
 	byId('left-section').hidden = !cluster.left?.length;
-	const more = (cluster.missingCount ?? 0) - (cluster.missing?.length ?? 0);
-	setText(byId('missing-summary'), hidden + (more > 0 ? `${more} more are not listed.`
-		: missing.length ? '' : 'No node is missing.'));
+	setText(byId('missing-summary'),
+		missing.length ? hidden + omitted(cluster.missingCount, cluster.missing) : 'No node is missing.');
 	setText(byId('look-back'), `Crashes and stops are listed for ${duration(cluster.lookBack)}, if this node has seen them.`);
 }
 

@@ -9,6 +9,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.sample.SampleApplication;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.test.GossipTestNetwork;
+import io.macula.gossip.test.GossipTestNode;
 import io.macula.gossip.testing.BeamNode;
 import io.macula.gossip.testing.Chromium;
 import io.macula.gossip.testing.Loopback;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -302,6 +305,31 @@ class DashboardTests {
 			network.join("late", "app-7x", Map.of("zone", "zone-1"));
 			awaitText("#summary", "4 of 302");
 			assertThat(this.browser.eval("document.activeElement.parentElement.open")).isEqualTo(true);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "left", "missing" })
+	void longListOfAbsentNodesShouldCountThoseThatItOmits(String list) {
+		GossipTestNetwork network = new GossipTestNetwork();
+		try (ConfigurableApplicationContext page = new SpringApplicationBuilder(SampleApplication.class)
+			.initializers((context) -> context.getBeanFactory().registerSingleton("network", network))
+			.run("--server.port=0", "--server.address=127.0.0.1")) {
+			for (int i = 0; i < 305; i++) {
+				GossipTestNode node = network.join("node-" + i + "@10.0." + (i / 100) + "." + (1 + i % 100));
+				if (list.equals("left")) {
+					node.leave();
+				}
+				else {
+					node.vanish();
+				}
+			}
+			open(page);
+			awaitText("#" + list + "-summary", "5 more are not listed.");
+			assertThat(this.browser.eval("document.getElementById('%s').children.length".formatted(list)))
+				.isEqualTo(300L);
+			this.browser.await("#filter").sendKeys("node-150@");
+			awaitText("#" + list + "-summary", "The filter hides 299. 5 more are not listed.");
 		}
 	}
 
