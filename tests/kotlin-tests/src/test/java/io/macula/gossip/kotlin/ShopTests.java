@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.testing.Candidates;
 import io.macula.gossip.testing.Loopback;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -153,6 +154,7 @@ class ShopTests {
 		Jobs jobs = jobs(this.here);
 		Awaitility.await().until(() -> jobs.getTicks().get() > 2);
 		(suspendEndsLast ? jobs.getMonoMayEnd() : jobs.getSuspendMayEnd()).complete(true);
+		Candidates.awaitQueued(this.there.getBean(Leadership.class));
 		this.here.getBean(Leadership.class).yield();
 		// The previous leader has finished one job and is still running the other. The
 		// new leader must start only the finished job. It delays the other job for at

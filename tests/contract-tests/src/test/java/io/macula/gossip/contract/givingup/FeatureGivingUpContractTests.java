@@ -12,6 +12,7 @@ import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.event.ReactiveClusterEventPublisher;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.testing.Candidates;
 import io.macula.gossip.testing.Garbage;
 import io.macula.gossip.testing.GivingUp;
 import io.macula.gossip.testing.TestTransactions;
@@ -121,6 +122,7 @@ class FeatureGivingUpContractTests {
 		Results.giveUp(way, jobs.one(this.garbage.add(new CompletableFuture<>())));
 		Results.giveUp(way, jobs.many(this.garbage.add(new CompletableFuture<>())));
 		this.garbage.assertCollected();
+		Candidates.awaitQueued(follower.getBean(Leadership.class));
 		leader.getBean(Leadership.class).yield();
 		Jobs next = follower.getBean(Jobs.class);
 		for (Function<CompletableFuture<String>, Object> job : List

@@ -15,6 +15,7 @@ import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
 import io.macula.gossip.test.GossipTestNetwork;
+import io.macula.gossip.testing.Candidates;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,7 @@ class LeadershipListenerContractTests {
 		// Wait, because the next start-up turns logging off for a moment
 		assertCalls(first, "start");
 		ApplicationContext second = this.cluster.startCandidate(Orders.class, (beans) -> beans.registerBean(failing));
+		Candidates.awaitQueued(second.getBean(Leadership.class));
 		first.getBean(Leadership.class).yield();
 		assertCalls(first, "start", "stop");
 		assertCalls(second, "start");

@@ -9,6 +9,7 @@ import io.macula.gossip.actuate.GossipEndpoint;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.testing.Candidates;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -70,6 +71,7 @@ class NonCandidateContractTests {
 			.atMost(Duration.ofSeconds(20))
 			.until(() -> polls.getAndSet(0) == 0);
 		bystander.unregister("macula_gossip_leader");
+		Candidates.awaitQueued(second.getBean(Leadership.class));
 		first.getBean(Leadership.class).yield();
 		awaitLeader(web, second);
 	}

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.event.PublishResult;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
+import io.macula.gossip.testing.Candidates;
 import io.macula.gossip.testing.ThreadShortage;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
@@ -72,6 +73,7 @@ class LoadContractTests {
 		this.cluster.awaitLinks();
 		Awaitility.await().until(() -> !this.sender.service().isJoining() && !this.receiver.service().isJoining());
 		assertOneLeader(this.sender, this.receiver);
+		Candidates.awaitQueued(this.receiver.leadership());
 		fillCache(this.receiver);
 	}
 

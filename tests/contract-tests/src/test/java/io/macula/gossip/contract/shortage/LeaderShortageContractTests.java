@@ -19,6 +19,7 @@ import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
+import io.macula.gossip.testing.Candidates;
 import io.macula.gossip.testing.ThreadShortage;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,7 @@ class LeaderShortageContractTests extends AbstractShortageContract {
 		ApplicationContext first = limited(() -> start(Consuming.class));
 		ApplicationContext second = start(Consuming.class);
 		assertCalls(calls(first), "granted");
+		Candidates.awaitQueued(second.getBean(Leadership.class));
 		this.shortage.beginWithout(EVENTS);
 		first.getBean(Leadership.class).yield();
 		endAfterFailureOf(EVENTS);

@@ -14,6 +14,7 @@ import io.macula.gossip.event.PublishResult;
 import io.macula.gossip.integration.fixture.Cluster;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.service.GossipClusterBuilder;
+import io.macula.gossip.testing.Candidates;
 import io.macula.gossip.testing.HandoverLog;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -93,8 +94,7 @@ class OwnServiceTests {
 		Leadership other = this.cluster.start("orders", Listening.class, leader, HandoverLog.DEBUG)
 			.getBean(Leadership.class);
 		Awaitility.await().until(() -> other.getLeader().equals(Optional.of(Cluster.name(own))));
-		// Before that, the leader could queue first again
-		Awaitility.await().until(() -> output.toString().contains("Took ticket 2"));
+		Candidates.awaitQueued(other);
 		own.getBean(Leadership.class).yield();
 		Awaitility.await().until(other::isLeader);
 		HandoverLog.assertReleased(output);

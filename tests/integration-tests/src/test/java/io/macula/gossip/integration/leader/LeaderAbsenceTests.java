@@ -12,6 +12,7 @@ import io.macula.gossip.integration.fixture.Cluster;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
+import io.macula.gossip.testing.Candidates;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -49,7 +50,7 @@ class LeaderAbsenceTests {
 		ApplicationContext first = this.cluster.start("orders", Looping.class, LEADER);
 		Awaitility.await().until(first.getBean(Leadership.class)::isLeader);
 		Leadership second = this.cluster.start("orders", Plain.class, LEADER).getBean(Leadership.class);
-		Awaitility.await().until(() -> second.getLeader().isPresent());
+		Candidates.awaitQueued(second);
 		first.getBean(Leadership.class).yield();
 		Awaitility.await().atMost(Duration.ofSeconds(40)).until(second::isLeader);
 		assertThat(output.getOut()).containsPattern("WARN.*LeadershipGrantedEvent.*Looping.granted");

@@ -12,6 +12,7 @@ import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.integration.fixture.Cluster;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.testing.Candidates;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.annotation.PostConstruct;
 import org.awaitility.Awaitility;
@@ -58,8 +59,10 @@ class LeaderJobTests {
 
 		ApplicationContext second = this.cluster.start("orders", Jobs.class, LEADER);
 		awaitRuns(second, "construct");
+		Candidates.awaitQueued(second.getBean(Leadership.class));
 		first.getBean(Leadership.class).yield();
 		awaitRuns(second, "construct", "daily on scheduling-1", "ready", "runner");
+		Candidates.awaitQueued(first.getBean(Leadership.class));
 		second.getBean(Leadership.class).yield();
 		// The first instance must become the leader again promptly. The 10 s limit keeps
 		// the test from passing merely because the 20 s handover timeout expired.

@@ -13,6 +13,7 @@ import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
+import io.macula.gossip.testing.Candidates;
 import org.apache.activemq.ActiveMQConnectionFactory;
 import org.apache.activemq.broker.BrokerService;
 import org.awaitility.Awaitility;
@@ -77,6 +78,7 @@ class LeaderQueueTests {
 		sendUntil(sent, () -> here.size() >= 50);
 		assertThat(there).isEmpty();
 
+		Candidates.awaitQueued(second.getBean(Leadership.class));
 		first.getBean(Leadership.class).yield();
 		sendUntil(sent, () -> there.size() >= 50);
 		Awaitility.await().until(() -> here.size() + there.size() == sent.size());

@@ -14,6 +14,7 @@ import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
 import io.macula.gossip.leader.job.AdviceOrderPostProcessor;
 import io.macula.gossip.leader.job.LeaderOnlyPostProcessor;
+import io.macula.gossip.testing.Candidates;
 import io.macula.gossip.testing.HandoverLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
@@ -200,6 +201,7 @@ class LeaderRuleTests {
 
 	private ConfigurableApplicationContext start(Class<?> source, String label, String... properties) {
 		ConfigurableApplicationContext context = launch(source, label, properties);
+		Candidates.awaitQueued(context.getBean(Leadership.class));
 		Awaitility.await()
 			.during(Duration.ofMillis(300))
 			.until(() -> context.getBean(Leadership.class).getLeader().isPresent());

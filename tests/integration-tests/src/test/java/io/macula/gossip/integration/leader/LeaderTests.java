@@ -11,6 +11,7 @@ import io.macula.gossip.autoconfigure.leader.GossipLeaderAutoConfiguration;
 import io.macula.gossip.integration.fixture.Cluster;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.testing.Candidates;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -64,6 +65,7 @@ class LeaderTests {
 		assertThat(first.getBean(GossipEndpoint.class).cluster("default").leader())
 			.isEqualTo(Cluster.name(first).value());
 
+		Candidates.awaitQueued(second.getBean(Leadership.class));
 		first.getBean(Leadership.class).yield();
 		awaitLeader(second);
 		assertThat(first.getBean(Application.class).events).containsExactly("granted", "revoked");
