@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.WeakHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,13 +21,12 @@ import io.macula.gossip.GossipNode;
 import io.macula.gossip.GossipRefusal;
 import io.macula.gossip.MaskedMetadata;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.service.diagnostics.Explanation;
 import io.macula.gossip.support.DepartedNode;
 import io.macula.gossip.support.ServiceInternals;
 
 /**
  * Describes for the dashboard the nodes that are not up: the members, the recent
- * departures and the refused senders.
+ * departures and the refused senders. Thread-safe.
  */
 final class AbsentNodes {
 
@@ -36,10 +37,13 @@ final class AbsentNodes {
 	 */
 	private static final int MAX_LISTED = 300;
 
-	private AbsentNodes() {
-	}
+	/**
+	 * Masking is most of a request's cost, and a departure is listed for an hour. An
+	 * entry ends when the service forgets its node.
+	 */
+	private final Map<GossipNode, Map<String, String>> masked = Collections.synchronizedMap(new WeakHashMap<>());
 
-	static Map<String, Object> describe(GossipClusterService service) {
+	Map<String, Object> describe(GossipClusterService service) {
 		Map<Boolean, List<DepartedNode>> absent = find(service).stream()
 			.sorted(Comparator.comparing(DepartedNode::at).reversed())
 			.collect(Collectors.partitioningBy((each) -> ServiceInternals.of(service).hasLeft(each.node().name())));
@@ -98,16 +102,16 @@ final class AbsentNodes {
 	}
 
 	private static Stream<GossipRefusal> refusals(GossipClusterService service) {
-		Duration interval = ServiceInternals.of(service).interval();
-		return service.getStatus().refusals().stream().filter((refusal) -> Explanation.isCurrent(refusal, interval));
+		return service.getStatus().refusals().stream().filter(ServiceInternals.of(service)::isCurrent);
 	}
 
-	private static List<Map<String, Object>> describe(List<DepartedNode> nodes, Function<DepartedNode, String> why) {
+	private List<Map<String, Object>> describe(List<DepartedNode> nodes, Function<DepartedNode, String> why) {
 		return nodes.stream()
 			.limit(MAX_LISTED)
 			.map((each) -> Map.<String, Object>of("node", each.node().name().value(), "application",
 					Objects.toString(each.node().application(), ""), "metadata",
-					MaskedMetadata.of(each.node().metadata()), "why", why.apply(each)))
+					this.masked.computeIfAbsent(each.node(), (node) -> MaskedMetadata.of(node.metadata())), "why",
+					why.apply(each)))
 			.toList();
 	}
 

@@ -39,6 +39,8 @@ final class DashboardData {
 
 	private final WarningSource warnings;
 
+	private final AbsentNodes absent = new AbsentNodes();
+
 	DashboardData(Function<GossipClusterService, InstanceFacts> local, WarningSource warnings) {
 		this.warnings = warnings;
 		this.local = local;
@@ -49,7 +51,7 @@ final class DashboardData {
 	}
 
 	private Map<String, Object> describe(GossipClusterService service) {
-		Map<String, Object> cluster = new HashMap<>(AbsentNodes.describe(service));
+		Map<String, Object> cluster = new HashMap<>(this.absent.describe(service));
 		cluster.putAll(Map.of("name", service.getCluster(), "node", Objects.toString(service.getNodeName(), ""),
 				"instances", instances(service, service.getNodes().stream().filter(GossipNode::isConnected).toList()),
 				"now", System.currentTimeMillis(), "problems", problems(service, service.getStatus()), "standalone",

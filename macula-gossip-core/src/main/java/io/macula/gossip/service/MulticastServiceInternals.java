@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+import io.macula.gossip.GossipRefusal;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.RetryingExecutor;
@@ -122,8 +123,8 @@ final class MulticastServiceInternals implements ServiceInternals {
 	}
 
 	@Override
-	public Duration interval() {
-		return this.settings.interval();
+	public boolean isCurrent(GossipRefusal refusal) {
+		return query((queries) -> queries.isCurrent(refusal));
 	}
 
 	@Override

@@ -7,7 +7,7 @@ import io.macula.gossip.GossipNode;
 /**
  * A node that has gone down, and has not come up since.
  *
- * @param node its last state; of large metadata, only the shortest entries
+ * @param node its last state; of large metadata, only the pod and the shortest entries
  * @param at when it went down
  */
 public record DepartedNode(GossipNode node, Instant at) {

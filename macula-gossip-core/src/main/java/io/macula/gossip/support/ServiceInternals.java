@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipRefusal;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 
@@ -98,14 +99,15 @@ public interface ServiceInternals {
 	}
 
 	/**
-	 * Return the announcement interval, or zero if it is unknown.
+	 * Return whether the sender of a refusal may still be sending.
 	 */
-	default Duration interval() {
-		return Duration.ZERO;
+	default boolean isCurrent(GossipRefusal refusal) {
+		return true;
 	}
 
 	/**
-	 * Return the latest departures, including those of nodes that are no longer members.
+	 * Return the latest departures, including those of nodes that are no longer members,
+	 * without the nodes that have announced themselves since.
 	 */
 	default List<DepartedNode> departures() {
 		return List.of();

@@ -200,8 +200,9 @@ async function explain() {
 	const question = asked;
 	if (question) {
 		const path = [byId('cluster').value, question.node].map(encodeURIComponent).join('/');
+		// The application's Jackson settings may write numbers as strings
 		const answer = await request(path).then(
-			(sentences) => withAges(sentences.join(' '), clusters[0].now + Date.now() - receivedAt),
+			(sentences) => withAges(sentences.join(' '), Number(clusters[0].now) + Date.now() - receivedAt),
 			(error) => [400, 404].includes(error.status) ? 'Enter a node name of the form name@host, or an IP address.'
 				: describeFailure(error));
 		if (question === asked) {

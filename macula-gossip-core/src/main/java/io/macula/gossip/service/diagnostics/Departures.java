@@ -17,6 +17,7 @@ import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
+import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.support.DepartedNode;
@@ -89,9 +90,19 @@ public final class Departures {
 		boolean visitor = this.visitors.remove(member.name()) && member.source() == null
 				&& member.published().equals(PublishedMetadata.NONE);
 		this.departures.put(member.name(),
-				new Departure(withoutLargeMetadata(node), reason, graceful, visitor, cause, now));
+				new Departure(withoutLargeMetadata(node), reason, graceful, visitor, cause, now, false));
 		if (this.departures.size() > MAX_REMEMBERED) {
 			this.departures.remove(this.departures.keySet().iterator().next());
+		}
+	}
+
+	/**
+	 * Record that a member may have announced itself. If it has done so after its
+	 * departure, that departure describes an earlier process and is no longer listed.
+	 */
+	public synchronized void announced(Member member) {
+		if (find(member.name(), member) == null) {
+			this.departures.computeIfPresent(member.name(), (name, departure) -> departure.asReturned());
 		}
 	}
 
@@ -108,12 +119,13 @@ public final class Departures {
 	public synchronized List<DepartedNode> list() {
 		return this.departures.values()
 			.stream()
+			.filter((departure) -> !departure.returned())
 			.map((departure) -> new DepartedNode(departure.node(), this.wallClock.toInstant(departure.at())))
 			.toList();
 	}
 
 	/**
-	 * Keep the shortest entries that fit, such as the pod's name and the zone.
+	 * Keep the pod's name, and the shortest entries that fit, such as the zone.
 	 */
 	private static GossipNode withoutLargeMetadata(GossipNode node) {
 		Map<String, String> kept = new HashMap<>();
@@ -121,7 +133,7 @@ public final class Departures {
 		for (Map.Entry<String, String> entry : node.metadata()
 			.entrySet()
 			.stream()
-			.sorted(Comparator.comparingInt(Departures::length))
+			.sorted(Comparator.comparingInt((each) -> each.getKey().equals(ServiceMetadata.POD) ? 0 : length(each)))
 			.toList()) {
 			chars += length(entry);
 			if (chars > MAX_METADATA_CHARS) {
@@ -209,7 +221,12 @@ public final class Departures {
 	}
 
 	private record Departure(GossipNode node, NodeDownReason reason, boolean graceful, boolean visitor, String cause,
-			long at) {
+			long at, boolean returned) {
+
+		Departure asReturned() {
+			return new Departure(this.node, this.reason, this.graceful, this.visitor, this.cause, this.at, true);
+		}
+
 	}
 
 }

@@ -4,9 +4,9 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.macula.gossip.AnnouncementResult;
@@ -28,32 +28,28 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Explanation {
 
-	/** A sender that is still refused announces itself again within these intervals. */
-	private static final int REFUSAL_INTERVALS = 3;
-
-	private static final long MIN_REFUSAL_MILLIS = 15_000;
-
 	private final NodeName name;
 
 	private final GossipStatus status;
 
-	private final Duration interval;
+	/** Whether a refusal says something about the present. */
+	private final Predicate<GossipRefusal> current;
 
 	/** Whether this node has peers and runs in Kubernetes. */
 	private final boolean inPod;
 
 	private final List<String> sentences = new ArrayList<>();
 
-	private Explanation(NodeName name, GossipStatus status, Duration interval, boolean inPod) {
+	private Explanation(NodeName name, GossipStatus status, Predicate<GossipRefusal> current, boolean inPod) {
 		this.name = name;
 		this.status = status;
-		this.interval = interval;
+		this.current = current;
 		this.inPod = inPod;
 	}
 
 	public static List<String> of(NodeName name, @Nullable NodeName self, @Nullable GossipNode node,
-			GossipStatus status, Duration interval, boolean inPod) {
-		Explanation explanation = new Explanation(name, status, interval, inPod);
+			GossipStatus status, Predicate<GossipRefusal> current, boolean inPod) {
+		Explanation explanation = new Explanation(name, status, current, inPod);
 		explanation.explain(self, node);
 		return List.copyOf(explanation.sentences);
 	}
@@ -64,16 +60,6 @@ public final class Explanation {
 	public static String describeSlowerInterval(Duration remoteInterval, Duration own) {
 		return "announces itself every %d ms and this node every %d ms, so it is given a longer timeout. Set the same macula.gossip.interval on both"
 			.formatted(remoteInterval.toMillis(), own.toMillis());
-	}
-
-	/**
-	 * Return whether a refusal is recent enough to say something about the present.
-	 * @param refusal the refusal
-	 * @param interval this node's announcement interval
-	 */
-	public static boolean isCurrent(GossipRefusal refusal, Duration interval) {
-		long millis = Math.max(REFUSAL_INTERVALS * interval.toMillis(), MIN_REFUSAL_MILLIS);
-		return refusal.lastAt().plusMillis(millis).isAfter(Instant.now());
 	}
 
 	private void explain(@Nullable NodeName self, @Nullable GossipNode node) {
@@ -156,7 +142,7 @@ public final class Explanation {
 	private boolean addRefusals(@Nullable InetAddress host) {
 		boolean refused = false;
 		for (GossipRefusal refusal : this.status.refusals()) {
-			if (refusal.reason() != AnnouncementResult.CONFLICT && isCurrent(refusal, this.interval)
+			if (refusal.reason() != AnnouncementResult.CONFLICT && this.current.test(refusal)
 					&& (host == null || host.equals(refusal.source()))) {
 				add("Datagrams from %s were refused %d times, last at %s: %s", refusal.source().getHostAddress(),
 						refusal.count(), refusal.lastAt(), refusal.explanation());

@@ -2,6 +2,7 @@ package io.macula.gossip.service.diagnostics;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -26,6 +27,17 @@ public final class Refusals {
 
 	/** The number of foreign datagrams that tells a node from a stray packet. */
 	private static final int PERSISTENT = 10;
+
+	/** A sender that is still refused announces itself again within these intervals. */
+	private static final int CURRENT_INTERVALS = 3;
+
+	private static final long MIN_CURRENT_NANOS = Duration.ofSeconds(15).toNanos();
+
+	/** A longer pause is more likely a restart than the sender's interval. */
+	private static final long MAX_PAUSE_NANOS = Duration.ofMinutes(5).toNanos();
+
+	/** One announcement can arrive several times, as by multicast and from a peer. */
+	private static final long BURST_NANOS = Duration.ofSeconds(1).toNanos();
 
 	/**
 	 * The description of each result that is a refusal.
@@ -100,6 +112,25 @@ public final class Refusals {
 		return refusals;
 	}
 
+	/**
+	 * Return whether a refusal is recent enough to say something about the present. A
+	 * refused sender's interval is known only from the pause between its datagrams.
+	 * @param refusal an element of {@link #list()}
+	 * @param interval this node's announcement interval
+	 */
+	public synchronized boolean isCurrent(GossipRefusal refusal, Duration interval) {
+		Source source = new Source(refusal.reason(), refusal.source());
+		// A lookup would change the order of the map
+		for (Map.Entry<Source, Count> entry : this.counts.entrySet()) {
+			if (entry.getKey().equals(source)) {
+				Count count = entry.getValue();
+				long expected = CURRENT_INTERVALS * Math.max(interval.toNanos(), count.pause);
+				return this.wallClock.nanoTime() - count.lastAt < Math.max(expected, MIN_CURRENT_NANOS);
+			}
+		}
+		return false;
+	}
+
 	public static AnnouncementResult result(Decoded.Refusal refusal) {
 		return switch (refusal) {
 			case FOREIGN -> AnnouncementResult.FOREIGN;
@@ -110,9 +141,9 @@ public final class Refusals {
 	}
 
 	private synchronized long count(AnnouncementResult reason, InetAddress address, String explanation) {
-		Count count = this.counts.computeIfAbsent(new Source(reason, address), (source) -> new Count());
-		count.number++;
-		count.lastAt = System.nanoTime();
+		long now = this.wallClock.nanoTime();
+		Count count = this.counts.computeIfAbsent(new Source(reason, address), (source) -> new Count(now));
+		count.add(now);
 		count.explanation = explanation;
 		if (this.counts.size() > MAX_REMEMBERED) {
 			this.counts.remove(this.counts.keySet().iterator().next());
@@ -165,7 +196,25 @@ public final class Refusals {
 
 		private long lastAt;
 
+		private long burstAt;
+
+		/** The silence before the latest burst, or 0 if it is unknown. */
+		private long pause;
+
 		private String explanation = "";
+
+		Count(long now) {
+			this.burstAt = now;
+		}
+
+		void add(long now) {
+			if (now - this.burstAt > BURST_NANOS) {
+				this.pause = (now - this.lastAt <= MAX_PAUSE_NANOS) ? now - this.lastAt : 0;
+				this.burstAt = now;
+			}
+			this.number++;
+			this.lastAt = now;
+		}
 
 	}
 

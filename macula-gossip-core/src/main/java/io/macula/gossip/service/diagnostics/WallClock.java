@@ -35,6 +35,10 @@ public final class WallClock {
 		this.anchorNanos = nanoTime.getAsLong();
 	}
 
+	long nanoTime() {
+		return this.nanoTime.getAsLong();
+	}
+
 	synchronized Instant toInstant(long nanos) {
 		Instant wall = this.clock.instant();
 		long now = this.nanoTime.getAsLong();

@@ -85,6 +85,7 @@ final class SessionEffects implements GossipLoop.Owner {
 
 	@Override
 	public void discovered(Member member) {
+		this.state.departures().announced(member);
 		this.state.reporting().publish((service) -> new NodeDiscoveredEvent(service, this.state.toNode(member)));
 	}
 
@@ -141,6 +142,7 @@ final class SessionEffects implements GossipLoop.Owner {
 
 	@Override
 	public void connect(Member member, int linkPort) {
+		this.state.departures().announced(member);
 		this.state.reporting().connectTimes().begin(member.name());
 		try {
 			this.session.links().connect(member, linkPort, (reason, problem) -> {

@@ -64,6 +64,10 @@ public final class SessionQueries {
 		return this.state.refusals().list();
 	}
 
+	public boolean isCurrent(GossipRefusal refusal) {
+		return this.state.refusals().isCurrent(refusal, this.state.settings().interval());
+	}
+
 	List<String> problems() {
 		return this.state.diagnosis().problems(this.state.settings().transport().nanoTime());
 	}
@@ -95,7 +99,7 @@ public final class SessionQueries {
 			return Stream.concat(Stream.of(departure), status.problems().stream()).toList();
 		}
 		List<String> sentences = new ArrayList<>(Explanation.of(name, self, (member != null) ? current(member) : null,
-				status, this.state.settings().interval(), this.peers.isInPod()));
+				status, this::isCurrent, this.peers.isInPod()));
 		sentences.addAll(this.links.rareCauses(name));
 		String unregistered = this.state.diagnosis()
 			.registration()

@@ -2,7 +2,6 @@ package io.macula.gossip.service.diagnostics;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -29,8 +28,6 @@ class ExplanationTests {
 
 	private static final Instant TIME = Instant.parse("2026-11-23T10:00:00Z");
 
-	private static final Duration INTERVAL = Duration.ofMillis(1500);
-
 	private static final NodeName SELF = NodeName.of("a@127.0.0.1");
 
 	private static final NodeName NEAR = NodeName.of("b@127.0.0.2");
@@ -43,7 +40,7 @@ class ExplanationTests {
 
 	private List<GossipRefusal> refusals = List.of();
 
-	private Instant refusedAt = Instant.now();
+	private boolean current = true;
 
 	private List<String> problems = List.of();
 
@@ -72,7 +69,7 @@ class ExplanationTests {
 		this.refusals = List.of(refusal(AnnouncementResult.FORGED, "127.0.0.2"),
 				refusal(AnnouncementResult.FOREIGN, "127.0.0.3"), refusal(AnnouncementResult.CONFLICT, "127.0.0.2"));
 		assertThat(explain(NEAR)).satisfiesExactly(
-				(line) -> assertThat(line).contains("127.0.0.2", "412", this.refusedAt.toString(), "they are forged"),
+				(line) -> assertThat(line).contains("127.0.0.2", "412", TIME.toString(), "they are forged"),
 				(line) -> assertThat(line).contains("not running"));
 		assertThat(explain(NodeName.of("b@host.example")))
 			.as("for a node with an unknown IP address, the explanation lists every sender of refused datagrams")
@@ -81,7 +78,7 @@ class ExplanationTests {
 
 	@Test
 	void explanationShouldOmitARefusalThatHasEnded() {
-		this.refusedAt = Instant.now().minusSeconds(60);
+		this.current = false;
 		this.refusals = List.of(refusal(AnnouncementResult.FORGED, "127.0.0.2"));
 		assertThat(explain(NEAR)).singleElement().asString().contains("not running").doesNotContain("forged");
 	}
@@ -132,17 +129,17 @@ class ExplanationTests {
 	@Test
 	void whenServiceIsNotRunningShouldSaySo() {
 		GossipStatus stopped = GossipStatus.builder(GROUP).running(false).build();
-		assertThat(Explanation.of(NEAR, null, null, stopped, INTERVAL, false)).singleElement()
+		assertThat(Explanation.of(NEAR, null, null, stopped, (refusal) -> this.current, false)).singleElement()
 			.asString()
 			.contains("not running");
 	}
 
 	private List<String> explain(NodeName name) {
-		return Explanation.of(name, SELF, null, status(), INTERVAL, false);
+		return Explanation.of(name, SELF, null, status(), (refusal) -> this.current, false);
 	}
 
 	private List<String> explain(GossipNode node) {
-		return Explanation.of(node.name(), SELF, node, status(), INTERVAL, false);
+		return Explanation.of(node.name(), SELF, node, status(), (refusal) -> this.current, false);
 	}
 
 	private GossipStatus status() {
@@ -167,7 +164,7 @@ class ExplanationTests {
 	}
 
 	private GossipRefusal refusal(AnnouncementResult reason, String source) {
-		return new GossipRefusal(reason, IpLiteral.parse(source), 412, this.refusedAt, "they are forged.");
+		return new GossipRefusal(reason, IpLiteral.parse(source), 412, TIME, "they are forged.");
 	}
 
 }

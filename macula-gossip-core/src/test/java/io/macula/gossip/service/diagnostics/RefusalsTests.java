@@ -2,6 +2,7 @@ package io.macula.gossip.service.diagnostics;
 
 import java.net.InetSocketAddress;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 
 import io.macula.gossip.AnnouncementResult;
@@ -23,12 +24,14 @@ class RefusalsTests {
 
 	private static final InetSocketAddress SOURCE = new InetSocketAddress("10.0.0.1", 45892);
 
+	private long now;
+
 	private final Log log = mock();
 
 	private final RateLimitedLog warnings = new RateLimitedLog(this.log, System::nanoTime);
 
 	private final Refusals refusals = new Refusals("default", this.warnings,
-			new WallClock(Clock.systemUTC(), System::nanoTime));
+			new WallClock(Clock.systemUTC(), () -> this.now));
 
 	@Test
 	void refusalsShouldBeCountedByHostAndReason() {
@@ -82,6 +85,31 @@ class RefusalsTests {
 		assertThat(list).hasSize(64);
 		assertThat(list.get(62).count()).isEqualTo(1000);
 		assertThat(list.get(63).source().getHostAddress()).isEqualTo("10.1.3.231");
+	}
+
+	@ParameterizedTest(name = "{0}")
+	@CsvSource(delimiter = '|', textBlock = """
+			one datagram                     | 1500  | 0                     | 15
+			the default interval             | 1500  | 0 1500 1500           | 15
+			a long interval on this node     | 30000 | 0                     | 90
+			a long interval on the sender    | 1500  | 0 60000               | 180
+			each announcement arrives twice  | 1500  | 0 1 60000 1           | 180
+			a restart after a minute         | 1500  | 0 60000 1500          | 15
+			a restart with a short interval  | 1500  | 0 60000 400 400 400   | 15
+			stray datagrams an hour apart    | 1500  | 0 3600000             | 15
+			""")
+	void refusalShouldBeCurrentUntilItsSenderHasMissedThreeAnnouncements(String situation, long intervalMillis,
+			String pausesInMillis, long currentSeconds) {
+		for (String pause : pausesInMillis.split(" ")) {
+			this.now += Duration.ofMillis(Long.parseLong(pause)).toNanos();
+			this.refusals.received(AnnouncementResult.FORGED, null, SOURCE);
+		}
+		GossipRefusal refusal = this.refusals.list().get(0);
+		Duration interval = Duration.ofMillis(intervalMillis);
+		this.now += Duration.ofSeconds(currentSeconds - 1).toNanos();
+		assertThat(this.refusals.isCurrent(refusal, interval)).isTrue();
+		this.now += Duration.ofSeconds(2).toNanos();
+		assertThat(this.refusals.isCurrent(refusal, interval)).isFalse();
 	}
 
 	private static Tuple tuple(AnnouncementResult reason, long count) {

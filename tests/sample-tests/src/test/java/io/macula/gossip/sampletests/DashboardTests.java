@@ -333,6 +333,47 @@ class DashboardTests {
 		}
 	}
 
+	@Test
+	void whenTheApplicationWritesNumbersAsStringsShouldExplainWithTheRightAges() {
+		open(this.nodes.start("page", 0, "--spring.jackson.json.write.write-numbers-as-strings=true",
+				"--management.endpoints.jackson.isolated-json-mapper=false"));
+		this.nodes.start("other", 0);
+		this.browser.await(row("other@127.0.0.1"));
+		this.browser.await("#ask-name").sendKeys("other@127.0.0.1", Keys.ENTER);
+		awaitText("#why", "It has been up");
+		assertThat(this.browser.text("#why")).containsPattern("up for \\d+ s\\.");
+	}
+
+	@Test
+	void departedNodeWithManyShortMetadataEntriesShouldKeepItsPod() {
+		String pod = "shop-production-orders-service-7d9f8b6c5d-x2k4q";
+		List<String> metadata = new ArrayList<>(List.of("--macula.gossip.metadata.pod=" + pod));
+		for (int i = 0; i < 55; i++) {
+			metadata.add("--macula.gossip.metadata.route.r" + i + "=/api/v1/orders/items/details/" + i);
+		}
+		open(this.nodes.start("page", 0));
+		ConfigurableApplicationContext orders = this.nodes.start("orders", 0, metadata.toArray(String[]::new));
+		awaitText(row("orders@127.0.0.1") + " .pod", pod);
+		orders.close();
+		awaitText("#left", "orders@127.0.0.1");
+		assertThat(this.browser.text("#left")).contains("(pod " + pod + ")");
+	}
+
+	@Test
+	void whenAStoppedNodeReturnsAndCannotLinkShouldNotShowItsEarlierPodOrStop() {
+		String name = "orders@127.0.0.1";
+		ConfigurableApplicationContext page = open(
+				this.nodes.start("page", 0, "--macula.gossip.failure-detection.forget-after=6s"));
+		ConfigurableApplicationContext first = this.nodes.start("orders", 0, "--macula.gossip.metadata.pod=first");
+		awaitText(row(name) + " .pod", "first");
+		first.close();
+		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> LinkedNodes.service(page).getNodes().isEmpty());
+		awaitText("#left", "(pod first)");
+		this.nodes.start("orders", 0, "--macula.gossip.distribution.cookie=other");
+		awaitText("#missing", name);
+		Awaitility.await().untilAsserted(() -> assertThat(this.browser.text("main")).doesNotContain("(pod first)"));
+	}
+
 	private ConfigurableApplicationContext open(ConfigurableApplicationContext page) {
 		this.browser.open(LinkedNodes.address(page) + "actuator/gossipdashboard");
 		this.browser.await("#status[data-state=live]");
