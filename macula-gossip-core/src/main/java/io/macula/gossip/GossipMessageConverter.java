@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * must not let the JSON determine the type, and must be thread-safe.
  * <p>
  * The Jackson converter applies the mapper's modules, mix-ins and naming, but not its
- * default typing, time zone, numeric dates or one-sided root wrapping. Its default
- * inclusion omits only nulls, so such a field keeps the receiver's initial value. A
+ * default typing, nor a time zone, date format, inclusion or serialization feature that
+ * would change a value. Annotations and custom serializers apply as they are. A
  * {@code null} for a primitive field counts as missing. With several mappers and no
  * primary one, Jackson's defaults apply. Spring Boot 4 uses Jackson 3 whenever it is
  * present. On Spring Boot 3.5, a bare {@code ObjectMapper} bean needs

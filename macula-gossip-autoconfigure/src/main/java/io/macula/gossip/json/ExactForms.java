@@ -6,10 +6,14 @@ import java.math.RoundingMode;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Set;
 import java.util.TimeZone;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,21 +26,40 @@ final class ExactForms {
 
 	private static final int MAX_DIGITS = 17;
 
+	/**
+	 * The features that stay as the application has them. They only refuse a value, or
+	 * add to it, or the receiver's mapper has a matching one.
+	 */
+	private static final Pattern OWN_FEATURES = Pattern.compile("FAIL_ON_.*|READ_.*|USE_.*|ALWAYS_ALLOW_.*"
+			+ "|ONE_BASED_MONTHS|NORMALIZE_DESERIALIZED_ZONE_ID|WRITE_DATES_WITH_ZONE_ID|WRAP_ROOT_VALUE"
+			+ "|WRITE_ENUMS_USING_TO_STRING|WRITE_DATE_TIMESTAMPS_AS_NANOSECONDS");
+
+	/**
+	 * The features whose default changes a value in some version of Jackson.
+	 */
+	private static final Set<String> DISABLED_FEATURES = Set.of("WRITE_DATES_AS_TIMESTAMPS",
+			"WRITE_DURATIONS_AS_TIMESTAMPS", "WRITE_DATES_WITH_CONTEXT_TIME_ZONE", "ADJUST_DATES_TO_CONTEXT_TIME_ZONE");
+
 	private ExactForms() {
 	}
 
 	/**
-	 * Omit no empty or default value. A null stays omitted, because a setter may refuse
-	 * it.
+	 * Give features their known values. That includes those of a later Jackson, which get
+	 * its default.
 	 */
-	static JsonInclude.Value keepingEmpty(JsonInclude.Value inclusion) {
-		return inclusion.withValueInclusion(keepingEmpty(inclusion.getValueInclusion()))
-			.withContentInclusion(keepingEmpty(inclusion.getContentInclusion()));
+	static <F extends Enum<F>> void reset(F[] features, Predicate<F> byDefault, BiConsumer<F, Boolean> configure) {
+		for (F feature : features) {
+			if (!OWN_FEATURES.matcher(feature.name()).matches()) {
+				configure.accept(feature, byDefault.test(feature) && !DISABLED_FEATURES.contains(feature.name()));
+			}
+		}
 	}
 
-	private static JsonInclude.Include keepingEmpty(JsonInclude.Include include) {
-		return (include != JsonInclude.Include.ALWAYS && include != JsonInclude.Include.USE_DEFAULTS)
-				? JsonInclude.Include.NON_NULL : include;
+	/**
+	 * Give an {@code Instant}'s pattern the mapper's zone, which no other time moves to.
+	 */
+	static JsonFormat.Value inZone(JsonFormat.@Nullable Value format, TimeZone zone) {
+		return JsonFormat.Value.empty().withTimeZone(zone).withOverrides(format);
 	}
 
 	/**

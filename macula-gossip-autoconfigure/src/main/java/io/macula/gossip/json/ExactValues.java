@@ -1,9 +1,11 @@
 package io.macula.gossip.json;
 
 import java.text.SimpleDateFormat;
+import java.time.Instant;
 import java.time.Month;
 import java.time.ZonedDateTime;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.DeserializationConfig;
@@ -22,6 +25,7 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.cfg.DateTimeFeature;
+import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.jdk.NumberDeserializers;
@@ -29,8 +33,9 @@ import tools.jackson.databind.deser.std.DelegatingDeserializer;
 import tools.jackson.databind.ext.javatime.ser.MonthSerializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.ValueSerializerModifier;
-import tools.jackson.databind.util.StdDateFormat;
+import tools.jackson.databind.ser.std.NullSerializer;
 
 /**
  * Undoes the settings and defaults of Jackson 3 that change a value on its way. The
@@ -46,25 +51,36 @@ public final class ExactValues {
 	 * Copy a mapper.
 	 */
 	public static JsonMapper.Builder of(JsonMapper source) {
+		SerializationConfig config = source.serializationConfig();
 		JsonMapper.Builder mapper = source.rebuild()
-			.disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE,
-					DateTimeFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE)
+			.changeDefaultPropertyInclusion(OmittedNulls::atMost)
 			.addHandler(new EnumLabels());
-		mapper.changeDefaultPropertyInclusion(ExactForms::keepingEmpty);
-		if (source.serializationConfig().getDateFormat() instanceof StdDateFormat) {
-			mapper.disable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS);
+		if (config.getDateFormat() instanceof SimpleDateFormat own && own.getClass() == SimpleDateFormat.class) {
+			mapper.defaultDateFormat(new IsoReadingFormat(own));
 		}
-		else if (source.serializationConfig().getDateFormat() instanceof SimpleDateFormat own
-				&& own.getClass() == SimpleDateFormat.class) {
-			mapper.defaultDateFormat(new IsoReadingFormat(own))
-				.configure(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS,
-						source.isEnabled(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS));
+		if (config.hasExplicitTimeZone()) {
+			mapper.withConfigOverride(Instant.class,
+					(instant) -> instant.setFormat(ExactForms.inZone(instant.getFormat(), config.getTimeZone())));
+		}
+		ExactForms.reset(SerializationFeature.values(), SerializationFeature::enabledByDefault, mapper::configure);
+		ExactForms.reset(DateTimeFeature.values(), DateTimeFeature::enabledByDefault, mapper::configure);
+		ExactForms.reset(EnumFeature.values(), EnumFeature::enabledByDefault, mapper::configure);
+		// An annotation or the baseline may still write a time as a number
+		if (!source.isEnabled(DateTimeFeature.WRITE_DATE_TIMESTAMPS_AS_NANOSECONDS)) {
+			mapper.disable(DateTimeFeature.READ_DATE_TIMESTAMPS_AS_NANOSECONDS);
 		}
 		if (source.isEnabled(SerializationFeature.WRAP_ROOT_VALUE) != source
 			.isEnabled(DeserializationFeature.UNWRAP_ROOT_VALUE)) {
 			mapper.disable(SerializationFeature.WRAP_ROOT_VALUE).disable(DeserializationFeature.UNWRAP_ROOT_VALUE);
 		}
-		return mapper.addModule(module(source));
+		return mapper.addModule(module(source))
+			.addModule(new SimpleModule("macula-gossip-nulls").setSerializerModifier(new Nulls()))
+			.addModule(ExactDates.module((type) -> readsMillis(source, type)));
+	}
+
+	private static boolean readsMillis(JsonMapper source, Class<?> type) {
+		JsonMapper plain = source.rebuild().deactivateDefaultTyping().build();
+		return DateForms.readsMillis(plain.readerFor(type).withRootName("")::readValue);
 	}
 
 	@SuppressWarnings("unchecked")
@@ -79,6 +95,32 @@ public final class ExactValues {
 			module.setDeserializerModifier(new Regions());
 		}
 		return module;
+	}
+
+	@SuppressWarnings("serial")
+	private static final class Nulls extends ValueSerializerModifier {
+
+		@Override
+		public List<BeanPropertyWriter> changeProperties(SerializationConfig config,
+				BeanDescription.Supplier description, List<BeanPropertyWriter> writers) {
+			AnnotationIntrospector annotations = config.getAnnotationIntrospector();
+			List<BeanPropertyWriter> omitting = writers.stream()
+				.filter((writer) -> writer.willSuppressNulls() && !writer.hasNullSerializer() && !writer.isVirtual()
+						&& !OmittedNulls.isSet(annotations.findPropertyInclusion(config, writer.getMember())))
+				.toList();
+			if (!omitting.isEmpty()
+					&& !OmittedNulls.isSet(annotations.findPropertyInclusion(config, description.getClassInfo()))) {
+				OmittedNulls nulls = new OmittedNulls(description.getBeanClass());
+				for (BeanPropertyWriter writer : omitting) {
+					writer.fixAccess(config);
+					if (nulls.mayHaveInitialValue(writer.getMember()::getValue)) {
+						writer.assignNullSerializer(NullSerializer.instance);
+					}
+				}
+			}
+			return writers;
+		}
+
 	}
 
 	private static final class EnumLabels extends DeserializationProblemHandler {

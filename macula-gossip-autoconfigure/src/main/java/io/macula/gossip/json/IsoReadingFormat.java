@@ -9,8 +9,7 @@ import java.util.Date;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The application's {@code date-format}, which also reads ISO dates. The baseline cannot
- * read those, so they are not written yet.
+ * The application's {@code date-format}, which also reads ISO dates.
  */
 @SuppressWarnings("serial")
 final class IsoReadingFormat extends SimpleDateFormat {

@@ -2,28 +2,34 @@ package io.macula.gossip.json;
 
 import java.io.IOException;
 import java.text.SimpleDateFormat;
+import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.cfg.EnumFeature;
+import com.fasterxml.jackson.databind.cfg.MutableConfigOverride;
 import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.deser.std.NumberDeserializers;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.util.StdDateFormat;
-import io.macula.gossip.support.OptionalClass;
+import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
+import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
+import com.fasterxml.jackson.databind.ser.std.NullSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,35 +44,36 @@ final class Jackson2ExactValues {
 	 * Change a copy of the application's mapper.
 	 */
 	static ObjectMapper apply(ObjectMapper mapper) {
+		SerializationConfig config = mapper.getSerializationConfig();
 		mapper.disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
-			.disable(SerializationFeature.WRITE_DATES_WITH_CONTEXT_TIME_ZONE)
+			.setDefaultPropertyInclusion(OmittedNulls.atMost(config.getDefaultPropertyInclusion()))
 			.addHandler(new EnumLabels());
-		mapper.setDefaultPropertyInclusion(
-				ExactForms.keepingEmpty(mapper.getSerializationConfig().getDefaultPropertyInclusion()));
-		if (mapper.getDateFormat() instanceof StdDateFormat) {
-			Class<?> sqlDate = OptionalClass.SQL_DATE.load(Jackson2ExactValues.class.getClassLoader());
-			if (mapper.isEnabled(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS) && sqlDate != null) {
-				// Its text is written in the JVM's zone, and read in the mapper's
-				mapper.configOverride(sqlDate).setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.NUMBER));
-			}
-			mapper.disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS);
+		if (config.getDateFormat() instanceof SimpleDateFormat own && own.getClass() == SimpleDateFormat.class) {
+			mapper.setDateFormat(new IsoReadingFormat(own));
 		}
-		else if (mapper.getDateFormat() instanceof SimpleDateFormat own && own.getClass() == SimpleDateFormat.class) {
-			boolean numbers = mapper.isEnabled(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS);
-			mapper.setDateFormat(new IsoReadingFormat(own))
-				.configure(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, numbers);
+		if (config.hasExplicitTimeZone()) {
+			MutableConfigOverride instant = mapper.configOverride(Instant.class);
+			instant.setFormat(ExactForms.inZone(instant.getFormat(), config.getTimeZone()));
+		}
+		ExactForms.reset(SerializationFeature.values(), SerializationFeature::enabledByDefault, mapper::configure);
+		ExactForms.reset(EnumFeature.values(), EnumFeature::enabledByDefault, mapper::configure);
+		if (!mapper.isEnabled(SerializationFeature.WRITE_DATE_TIMESTAMPS_AS_NANOSECONDS)) {
+			mapper.disable(DeserializationFeature.READ_DATE_TIMESTAMPS_AS_NANOSECONDS);
 		}
 		if (mapper.isEnabled(SerializationFeature.WRAP_ROOT_VALUE) != mapper
 			.isEnabled(DeserializationFeature.UNWRAP_ROOT_VALUE)) {
 			mapper.disable(SerializationFeature.WRAP_ROOT_VALUE).disable(DeserializationFeature.UNWRAP_ROOT_VALUE);
 		}
-		return mapper.registerModule(module(mapper));
+		return mapper.registerModule(module(mapper))
+			.registerModule(Jackson2ExactDates
+				.module((type) -> DateForms.readsMillis(mapper.readerFor(type).withRootName("")::readValue)));
 	}
 
 	@SuppressWarnings("unchecked")
 	private static SimpleModule module(ObjectMapper mapper) {
-		SimpleModule module = new SimpleModule("macula-gossip-exact").addAbstractTypeMapping(Set.class,
-				LinkedHashSet.class);
+		SimpleModule module = new SimpleModule("macula-gossip-exact")
+			.addAbstractTypeMapping(Set.class, LinkedHashSet.class)
+			.setSerializerModifier(new Nulls());
 		if (!mapper.isEnabled(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)) {
 			module.addDeserializer(Number.class, (JsonDeserializer<Number>) (JsonDeserializer<?>) new ExactNumber());
 		}
@@ -74,6 +81,32 @@ final class Jackson2ExactValues {
 			module.setDeserializerModifier(new Regions());
 		}
 		return module;
+	}
+
+	@SuppressWarnings("serial")
+	private static final class Nulls extends BeanSerializerModifier {
+
+		@Override
+		public List<BeanPropertyWriter> changeProperties(SerializationConfig config, BeanDescription description,
+				List<BeanPropertyWriter> writers) {
+			AnnotationIntrospector annotations = config.getAnnotationIntrospector();
+			List<BeanPropertyWriter> omitting = writers.stream()
+				.filter((writer) -> writer.willSuppressNulls() && !writer.hasNullSerializer() && !writer.isVirtual()
+						&& !OmittedNulls.isSet(annotations.findPropertyInclusion(writer.getMember())))
+				.toList();
+			if (!omitting.isEmpty()
+					&& !OmittedNulls.isSet(annotations.findPropertyInclusion(description.getClassInfo()))) {
+				OmittedNulls nulls = new OmittedNulls(description.getBeanClass());
+				for (BeanPropertyWriter writer : omitting) {
+					writer.fixAccess(config);
+					if (nulls.mayHaveInitialValue(writer.getMember()::getValue)) {
+						writer.assignNullSerializer(NullSerializer.instance);
+					}
+				}
+			}
+			return writers;
+		}
+
 	}
 
 	private static final class EnumLabels extends DeserializationProblemHandler {

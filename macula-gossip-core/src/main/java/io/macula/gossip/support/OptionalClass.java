@@ -39,8 +39,6 @@ public enum OptionalClass {
 
 	ENVIRONMENT_CHANGE("org.springframework.cloud.context.environment.EnvironmentChangeEvent"),
 
-	SQL_DATE("java.sql.Date"),
-
 	SERVER_SSL("org.springframework.boot.web.server.Ssl"),
 
 	SPRING_BOOT_3_5("org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty");

@@ -44,9 +44,8 @@ class MixedValuesIntegrationTests {
 		Differences differences = exchange(onBoot4(Build.BASELINE));
 		// Each process keeps its own random id in this sample
 		assertThat(names(differences.toCurrent())).containsExactly("FinalFields.Payer");
-		// The baseline's own faults as a receiver
-		assertThat(names(differences.fromCurrent())).isSubsetOf("FinalFields.Payer", "Records.OrderedSet",
-				"Records.LongDecimal", "Beans.IsPaid", "Beans.NestedIsPaid");
+		// The baseline reads a Timestamp only to the millisecond
+		assertThat(names(differences.fromCurrent())).containsExactly("JdkValues.SqlTimestamp", "FinalFields.Payer");
 	}
 
 	private static List<String> names(List<String> differences) {

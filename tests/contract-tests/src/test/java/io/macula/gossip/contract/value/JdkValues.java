@@ -54,8 +54,7 @@ public final class JdkValues {
 		samples.add(Sample.of(new PartialDates(Year.of(2026), YearMonth.of(2026, 3), MonthDay.of(3, 1))));
 		samples.add(Sample.of(new Zone(ZoneId.of("Europe/Athens"))));
 		samples.add(Sample.of(new LegacyDate(new Date(1_700_000_000_123L))));
-		samples.add(new Sample(new SqlTimestamp(Timestamp.valueOf("2026-03-01 00:30:00.123456789")),
-				new SqlTimestamp(Timestamp.valueOf("2026-03-01 00:30:00.123")), "It loses its nanoseconds"));
+		samples.add(Sample.of(new SqlTimestamp(Timestamp.valueOf("2026-03-01 00:30:00.123456789"))));
 	}
 
 	@ClusterEvent("BigNumbers")

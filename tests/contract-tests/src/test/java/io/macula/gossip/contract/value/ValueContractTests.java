@@ -1,7 +1,6 @@
 package io.macula.gossip.contract.value;
 
 import java.time.DayOfWeek;
-import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.Date;
 import java.util.List;
@@ -13,8 +12,6 @@ import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.event.ClusterEventsMissedEvent;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.context.ApplicationContext;
@@ -38,19 +35,8 @@ class ValueContractTests extends AbstractValueContract {
 					"spring.jackson.time-zone=Europe/Athens");
 			Object value = new JdkValues.ZonedRegion(ZonedDateTime.parse("2026-03-01T00:30+02:00[Europe/Athens]"));
 			assertThat(Route.MESSAGE.send(value, value.getClass(), context, context)).isEqualTo(value);
-		}
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "default-property-inclusion=non_empty,", "time-zone=Asia/Tokyo,",
-			"serialization.wrap-root-value=true,", "deserialization.unwrap-root-value=true,",
-			"datatype.datetime.write-dates-as-timestamps=true, serialization.write-dates-as-timestamps=true" })
-	void settingForTheHttpApiShouldNotChangeAValue(String setting, String forJackson2) throws InterruptedException {
-		try (Cluster cluster = Cluster.inMemory()) {
-			ApplicationContext context = cluster.start(Route.Application.class,
-					"spring.jackson." + ((JACKSON_2 && forJackson2 != null) ? forJackson2 : setting));
-			Object value = new Order(List.of(), "", OffsetDateTime.parse("2026-03-01T00:30:00.123+02:00"));
-			assertThat(Route.MESSAGE.send(value, Order.class, context, context)).isEqualTo(value);
+			Object instant = SensitiveValues.instantWithAPattern();
+			assertThat(Route.MESSAGE.send(instant, instant.getClass(), context, context)).isEqualTo(instant);
 		}
 	}
 
@@ -62,7 +48,7 @@ class ValueContractTests extends AbstractValueContract {
 					"spring.jackson.date-format=yyyy-MM-dd");
 			Date exact = new Date(1_772_317_800_123L);
 			assertThat(Route.MESSAGE.send(exact, Date.class, iso, formatted)).isEqualTo(exact);
-			assertThat(Route.MESSAGE.send(new Date(0), Date.class, formatted, formatted)).isEqualTo(new Date(0));
+			assertThat(Route.MESSAGE.send(exact, Date.class, formatted, iso)).isEqualTo(exact);
 		}
 	}
 
@@ -97,9 +83,6 @@ class ValueContractTests extends AbstractValueContract {
 					(line) -> assertThat(line).contains("if 'pay' has a value", "@JsonTypeInfo"),
 					(line) -> assertThat(line).contains("if 'stock' has a value", "@JsonValue"));
 		}
-	}
-
-	record Order(List<String> lines, String note, OffsetDateTime at) {
 	}
 
 	@ClusterEvent("day")

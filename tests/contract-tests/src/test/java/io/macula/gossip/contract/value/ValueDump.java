@@ -2,9 +2,13 @@ package io.macula.gossip.contract.value;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.Modifier;
+import java.sql.Timestamp;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Calendar;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Date;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +47,13 @@ final class ValueDump {
 			List<String> elements = all(collection.stream());
 			// The order of a set can differ between two JVMs
 			return ((value instanceof Set) ? elements.stream().sorted().toList() : elements).toString();
+		}
+		if (value instanceof Calendar calendar) {
+			return describe(calendar.getTime());
+		}
+		if (value instanceof Date date && !(value instanceof Timestamp)) {
+			// Its own text leaves out the milliseconds
+			return date.getClass().getName() + "(" + Instant.ofEpochMilli(date.getTime()) + ")";
 		}
 		if (value == null) {
 			return "null";
