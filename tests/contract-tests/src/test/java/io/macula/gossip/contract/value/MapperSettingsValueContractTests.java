@@ -171,6 +171,8 @@ class MapperSettingsValueContractTests {
 		else {
 			Jackson3Features.addTo(settings, (JsonMapper) mapper(""));
 		}
+		// These say how to read a constant that the receiver lacks
+		settings.removeIf((each) -> each.contains("READ_UNKNOWN_ENUM_VALUES"));
 		return settings.stream().map((each) -> each.isEmpty() ? ";" : each);
 	}
 
