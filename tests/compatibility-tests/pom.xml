@@ -58,10 +58,12 @@
 		<dependency>
 			<groupId>org.springframework</groupId>
 			<artifactId>spring-context-support</artifactId>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>javax.cache</groupId>
 			<artifactId>cache-api</artifactId>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.cloud</groupId>
@@ -195,33 +197,6 @@
 									<groupId>org.bouncycastle</groupId>
 									<artifactId>bc-fips</artifactId>
 									<version>2.1.3</version>
-								</artifactItem>
-							</artifactItems>
-						</configuration>
-					</execution>
-					<!-- On the class path, a JCache provider would replace the other tests' caches -->
-					<execution>
-						<id>jcache</id>
-						<phase>process-test-resources</phase>
-						<goals>
-							<goal>copy</goal>
-						</goals>
-						<configuration>
-							<outputDirectory>${project.build.directory}/jcache</outputDirectory>
-							<stripVersion>true</stripVersion>
-							<artifactItems>
-								<artifactItem>
-									<groupId>org.springframework</groupId>
-									<artifactId>spring-context-support</artifactId>
-								</artifactItem>
-								<artifactItem>
-									<groupId>javax.cache</groupId>
-									<artifactId>cache-api</artifactId>
-								</artifactItem>
-								<artifactItem>
-									<groupId>org.ehcache</groupId>
-									<artifactId>ehcache</artifactId>
-									<classifier>jakarta</classifier>
 								</artifactItem>
 							</artifactItems>
 						</configuration>

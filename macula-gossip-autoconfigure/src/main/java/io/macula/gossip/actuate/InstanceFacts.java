@@ -34,11 +34,10 @@ public record InstanceFacts(long uptime, boolean leader, String version, String 
 	}
 
 	static @Nullable InstanceFacts read(@Nullable Object message) {
-		return (message instanceof List<?> list && list.size() >= 3 && list.get(0) instanceof Number uptime
-				&& list.get(1) instanceof Boolean leader && list.get(2) instanceof String version)
-						? new InstanceFacts(uptime.longValue(), leader, version,
-								(list.size() > 3 && list.get(3) instanceof String starter) ? starter : "before 0.8.0")
-						: null;
+		return (message instanceof List<?> list && list.size() >= 4 && list.get(0) instanceof Number uptime
+				&& list.get(1) instanceof Boolean leader && list.get(2) instanceof String version
+				&& list.get(3) instanceof String starter)
+						? new InstanceFacts(uptime.longValue(), leader, version, starter) : null;
 	}
 
 }

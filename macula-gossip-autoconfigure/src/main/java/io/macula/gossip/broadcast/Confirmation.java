@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A node's response to a batch. A JVM node responds with
  * <code>#{accepted => Count}</code>, the number of leading items that it queued. For a
  * batch with numbers, it adds <code>received => [{First, Last}]</code>, which also covers
- * earlier batches. Any other response is a BEAM node's, and accepts all.
+ * earlier batches. Any other response to such a batch is a BEAM node's, and accepts all.
  *
  * @param kind what the response shows about the node
  * @param received the numbers of the items that the node queued
@@ -33,20 +33,13 @@ record Confirmation(ReceiverKind kind, SequenceRanges received) {
 	}
 
 	static Confirmation read(@Nullable Term response, PackedBatch batch) {
-		if (!(response instanceof MapTerm map && map.get(ACCEPTED) instanceof IntegerTerm accepted)) {
-			return ofLeading(ReceiverKind.BEAM, batch, batch.items().size());
-		}
-		if (map.get(RECEIVED) instanceof ListTerm received) {
+		if (response instanceof MapTerm map && map.get(ACCEPTED) instanceof IntegerTerm
+				&& map.get(RECEIVED) instanceof ListTerm received) {
 			return new Confirmation(ReceiverKind.STREAMING, SequenceRanges.of(received));
 		}
-		// Read for one more release: the baseline's refusal has no ranges
-		return ofLeading(ReceiverKind.STREAMING, batch, BatchFormat.number(accepted));
-	}
-
-	private static Confirmation ofLeading(ReceiverKind kind, PackedBatch batch, long count) {
-		SequenceRanges received = new SequenceRanges();
-		received.add(batch.first(), batch.first() + count - 1);
-		return new Confirmation(kind, received);
+		SequenceRanges all = new SequenceRanges();
+		all.add(batch.first(), batch.first() + batch.items().size() - 1);
+		return new Confirmation(ReceiverKind.BEAM, all);
 	}
 
 }

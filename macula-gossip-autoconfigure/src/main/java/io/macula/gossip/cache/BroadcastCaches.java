@@ -59,12 +59,6 @@ public final class BroadcastCaches implements Receiver.Positioned, SmartInitiali
 	 */
 	private static final Item STOPPING = new Item("", new byte[0]);
 
-	/**
-	 * Read for one more release: the baseline appends this to the name of a cache that
-	 * has a writer.
-	 */
-	private static final String WRITE_THROUGH = " (write-through)";
-
 	private final Broadcast broadcast;
 
 	private final LocalCaches caches;
@@ -381,8 +375,7 @@ public final class BroadcastCaches implements Receiver.Positioned, SmartInitiali
 		}
 		this.stopping.remove(sender);
 		this.senders.add(sender);
-		this.caches.find((name) -> item.name().equals(name) || item.name().equals(name + WRITE_THROUGH))
-			.forEach((cache) -> this.evictions.add(cache, item.payload()));
+		this.caches.find(item.name()::equals).forEach((cache) -> this.evictions.add(cache, item.payload()));
 	}
 
 	@Override

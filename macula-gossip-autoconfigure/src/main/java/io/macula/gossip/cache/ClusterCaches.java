@@ -73,8 +73,7 @@ public interface ClusterCaches {
 	 * far, including those of annotations. Call it after the transaction and the
 	 * annotated method have ended, so that the next request reads the change on any
 	 * instance. Does not block.
-	 * @return the instances that have not confirmed within about 5 s, or have a version
-	 * before 0.8.0; empty if all have
+	 * @return the instances that have not confirmed within about 5 s; empty if all have
 	 */
 	CompletableFuture<List<NodeName>> flush();
 

@@ -239,10 +239,9 @@ class OutboxTests {
 		assertThat(receipts).map(OutboxTests::isDelivered).containsExactly(true, true, false);
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void refusalShouldNotBeADelivery(boolean withRanges) throws Exception {
-		this.channel.handler = (message) -> withRanges ? Confirmation.write(0, ListTerm.EMPTY) : Confirmation.write(0);
+	@Test
+	void refusalShouldNotBeADelivery() throws Exception {
+		this.channel.handler = (message) -> Confirmation.write(0, ListTerm.EMPTY);
 		this.channel.outbox.connected(0);
 		CompletableFuture<Receipt> refused = this.channel.publish(1);
 		this.channel.settle();

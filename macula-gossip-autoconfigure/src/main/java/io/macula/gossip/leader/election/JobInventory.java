@@ -52,7 +52,7 @@ record JobInventory(Set<String> jobs, Map<String, Long> cronRuns, Set<String> ot
 	}
 
 	static @Nullable JobInventory read(Term term) {
-		if (!(term instanceof TupleTerm tuple && tuple.size() >= 3 && tuple.get(2) instanceof ListTerm runs)) {
+		if (!(term instanceof TupleTerm tuple && tuple.size() >= 4 && tuple.get(2) instanceof ListTerm runs)) {
 			return null;
 		}
 		Map<String, Long> cronRuns = new HashMap<>();
@@ -62,8 +62,7 @@ record JobInventory(Set<String> jobs, Map<String, Long> cronRuns, Set<String> ot
 				cronRuns.put(String.valueOf(key.utf8()), time.longValue());
 			}
 		});
-		return new JobInventory(JobReport.names(tuple.get(1)), cronRuns,
-				(tuple.size() > 3) ? JobReport.names(tuple.get(3)) : Set.of());
+		return new JobInventory(JobReport.names(tuple.get(1)), cronRuns, JobReport.names(tuple.get(3)));
 	}
 
 }

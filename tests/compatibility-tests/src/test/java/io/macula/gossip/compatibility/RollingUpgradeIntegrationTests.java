@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.util.StringUtils;
 
@@ -88,34 +87,14 @@ class RollingUpgradeIntegrationTests {
 		assertThat(runs(second).get(0)).isGreaterThanOrEqualTo(Collections.max(runs(first)) + 5);
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void refusedBatchShouldBeReportedAndTheNextOneDelivered(boolean fromBaseline) throws Exception {
-		Node.Cluster open = new Node.Cluster(false);
-		String features = "--macula.gossip.cache.names=prices";
-		try (Node sender = Node.of(fromBaseline ? Build.BASELINE : Build.CURRENT, open, features);
-				Node receiver = Node.of(fromBaseline ? Build.CURRENT : Build.BASELINE, open, features,
-						"--distrust=true")) {
-			sender.awaitLinkWith(receiver);
-			assertThat(sender.get("/publish?text=first")).contains("delivered=[" + receiver.name() + "]");
-			receiver.get("/distrust?on=true");
-			assertThat(sender.get("/publish?text=refused")).contains("unreachable=[" + receiver.name() + "]");
-			assertThat(sender.get("/publish?text=refused")).contains("unreachable=[" + receiver.name() + "]");
-			receiver.get("/distrust?on=false");
-			assertThat(sender.get("/publish?text=next")).contains("delivered=[" + receiver.name() + "]");
-			Awaitility.await().until(() -> receiver.get("/received"), "next"::equals);
-		}
-	}
-
 	/**
 	 * The changelog's steps for an application that no longer starts as it is.
 	 */
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			secret=$KEY accepted-secrets=new      | secret=new accepted-secrets=$KEY
-			secret=/run/keys/a accepted-secrets=new | secret=new accepted-secrets=/run/keys/a
-			max-nodes=50                          | trust-open-cluster=false
-			max-nodes=50                          | secret=new distribution.accepted-cookies=macula
+			secret=op://keys/a accepted-secrets=new     | secret=new accepted-secrets=op://keys/a
+			secret=arn:aws:ssm:a accepted-secrets=new   | secret=new accepted-secrets=arn:aws:ssm:a
+			trust-open-cluster=false                    | secret=new distribution.accepted-cookies=macula
 			""")
 	@Tag("slow")
 	@Tag("once")
@@ -145,28 +124,6 @@ class RollingUpgradeIntegrationTests {
 		assertThat(awaitLeader()).isSameAs(worker);
 		assertThat(web.log() + worker.log()).containsOnlyOnce("Yielding leadership")
 			.doesNotContain("have both been leading");
-	}
-
-	@Test
-	@Tag("slow")
-	@Tag("once")
-	void evictionShouldReachACacheWithAWriterWithoutCallingIt() throws Exception {
-		List<String> options = List.of("-Dloader.path=target/classes,target/jcache");
-		String[] features = { "--macula.gossip.cache.names=prices", "--write-through=true" };
-		try (Node baseline = Node.of(Build.BASELINE, List.of(), options, this.cluster, features);
-				Node current = Node.of(Build.CURRENT, List.of(), options, this.cluster, features)) {
-			baseline.awaitLinkWith(current);
-			for (Node sender : List.of(baseline, current)) {
-				Node receiver = (sender != baseline) ? baseline : current;
-				String deletions = receiver.get("/deletions");
-				String cached = receiver.get("/fill");
-				assertThat(receiver.get("/fill")).isEqualTo(cached);
-				sender.get("/evict");
-				Awaitility.await().until(() -> !receiver.get("/fill").equals(cached));
-				assertThat(sender.get("/deletions")).isEqualTo("1");
-				assertThat(receiver.get("/deletions")).isEqualTo(deletions);
-			}
-		}
 	}
 
 	private static List<Long> runs(Node node) {
