@@ -1,13 +1,13 @@
 package io.macula.gossip.autoconfigure.binding;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
-import io.macula.gossip.autoconfigure.binding.UnknownProperties.Unknown;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.service.ServiceHooks;
 import io.macula.gossip.service.config.CookieChoice;
@@ -67,12 +67,11 @@ public final class MissingKey {
 			}
 		}
 		environment.getPropertySources().forEach(MissingKey::checkIndentation);
-		for (Unknown unknown : new UnknownProperties(propertiesType).find(sources, environment, (name) -> false)) {
-			if (unknown.key() != null) {
-				throw refusal(unknown.key(), "the unknown property %s is ignored".formatted(unknown.subject()),
-						unknown.advice() + " If it is not meant as a key, remove it.");
-			}
-		}
+		new UnknownProperties(propertiesType).findKey(sources, environment).ifPresent((unknown) -> {
+			throw refusal(Objects.requireNonNull(unknown.key()),
+					"the unknown property %s is ignored".formatted(unknown.subject()),
+					unknown.advice() + " If it is not this cluster's key, rename it or give the cluster a key.");
+		});
 	}
 
 	/**

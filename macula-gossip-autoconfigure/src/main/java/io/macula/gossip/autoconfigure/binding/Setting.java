@@ -71,10 +71,12 @@ record Setting(ConfigurationProperty property, String text, Bindable<?> target) 
 
 	/**
 	 * Spring reads <code>${sm://name}</code> as the variable {@code sm} with the default
-	 * {@code //name}.
+	 * {@code //name}, and an ARN in the same way.
 	 */
 	boolean isUnresolvedUrl() {
-		return this.text.startsWith("//") && this.property.getValue().toString().contains(":" + this.text + "}");
+		String before = this.text.startsWith("//") ? ":" : "${arn:";
+		return this.text.matches("(?s)//.*|aws.*:.*")
+				&& this.property.getValue().toString().contains(before + this.text + "}");
 	}
 
 	boolean isText() {

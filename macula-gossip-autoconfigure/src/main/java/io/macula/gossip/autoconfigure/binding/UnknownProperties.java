@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,9 +37,15 @@ final class UnknownProperties {
 
 	private static final String METADATA = "metadata";
 
-	private static final Pattern KEY_FILE = Pattern.compile("(secrets?|cookies?)(key)?(file|path|location).*");
+	private static final Pattern KEY_FILE = Pattern.compile("(secret|cookie)s?(key)?(file|path|location)");
 
 	private static final Pattern KEY_IN_NAME = Pattern.compile("(.*?(?:secret|cookie)).+");
+
+	/**
+	 * Spring Boot binds these, and a logger or a client may be named after anything.
+	 */
+	private static final Pattern BOUND_BY_SPRING = Pattern
+		.compile("(logging|management|server|spring)\\.(?!macula|gossip).*");
 
 	/**
 	 * Maximum edit distance at which a prefix is still treated as {@code macula.gossip}.
@@ -99,19 +106,52 @@ final class UnknownProperties {
 	 */
 	Collection<Unknown> find(Iterable<ConfigurationPropertySource> sources, Environment environment,
 			Predicate<ConfigurationPropertyName> referenced) {
+		return select(sources, environment,
+				(source, name) -> isIntendedForGossip(name, isVariables(source)) && !referenced.test(name));
+	}
+
+	/**
+	 * Return an unknown name that was meant to set the secret or the cookie. It may have
+	 * any prefix, so it is evidence only if the node has no key.
+	 */
+	Optional<Unknown> findKey(Iterable<ConfigurationPropertySource> sources, Environment environment) {
+		return select(sources, environment, (source, name) -> isIntendedForGossip(name, isVariables(source))
+				|| (keyNamedBy(name).isPresent() && !isEmpty(source.getConfigurationProperty(name))))
+			.stream()
+			.filter((unknown) -> unknown.key() != null)
+			.findFirst();
+	}
+
+	private Collection<Unknown> select(Iterable<ConfigurationPropertySource> sources, Environment environment,
+			BiPredicate<ConfigurationPropertySource, ConfigurationPropertyName> relevant) {
 		Map<ConfigurationPropertyName, Unknown> found = new LinkedHashMap<>();
 		for (ConfigurationPropertySource source : sources) {
 			if (source instanceof IterableConfigurationPropertySource names) {
-				boolean variables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
 				names.stream()
-					.filter((name) -> isIntendedForGossip(name, variables) && !isKnown(name, variables)
+					.filter((name) -> relevant.test(source, name) && !isKnown(name, isVariables(source))
 							&& !(isGroup(name) && isEmpty(source.getConfigurationProperty(name)))
-							&& !referenced.test(name) && !ServiceLinks.includes(source, name)
+							&& !ServiceLinks.includes(source, name)
 							&& !isAlsoExported(source.getConfigurationProperty(name), environment))
 					.forEach((name) -> found.putIfAbsent(name, describe(name, source.getConfigurationProperty(name))));
 			}
 		}
 		return found.values();
+	}
+
+	private static boolean isVariables(ConfigurationPropertySource source) {
+		return source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
+	}
+
+	/**
+	 * Return the key that a name stands for, if it has both "gossip" and that key's word.
+	 */
+	private static Optional<String> keyNamedBy(ConfigurationPropertyName name) {
+		String text = SimilarNames.letters(name.toString());
+		if (!text.contains("gossip") || text.contains("accepted") || BOUND_BY_SPRING.matcher(name.toString()).matches()) {
+			return Optional.empty();
+		}
+		return text.contains("secret") ? Optional.of("secret")
+				: Optional.of("distribution.cookie").filter((key) -> text.contains("cookie"));
 	}
 
 	private boolean isAlsoExported(@Nullable ConfigurationProperty variable, Environment environment) {
@@ -206,8 +246,8 @@ final class UnknownProperties {
 	}
 
 	private Optional<String> intendedName(ConfigurationPropertyName name, String text) {
-		return realNameIn(name, false)
-			.or(() -> SimilarNames.nearest(KEY_FILE.matcher(withoutPrefix(text)).replaceFirst("$1"), realNames()));
+		return realNameIn(name, false).or(() -> keyNamedBy(name))
+			.or(() -> SimilarNames.nearest(withoutPrefix(text), realNames()));
 	}
 
 	private static String withoutPrefix(String text) {

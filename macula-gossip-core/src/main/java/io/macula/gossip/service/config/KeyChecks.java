@@ -24,7 +24,13 @@ public final class KeyChecks {
 	 * replace.
 	 */
 	private static final Pattern UNRESOLVED = Pattern.compile(
-			"(?s)\\{cipher}.+|<n/a>|ENC\\(.+\\)|(?:sm://|sm@|vault:|aws-secretsmanager:).+|@Microsoft\\.KeyVault\\(.+\\)|\\$\\{[\\w.:-]*[@/][\\w.:@/-]*}|#\\{.+}|\\{\\{.+}}|\\(\\(.+\\)\\)");
+			"(?s)\\{cipher}.+|<n/a>|ENC\\(.+\\)|(?:sm@|vault:|aws-secretsmanager:).+|@Microsoft\\.KeyVault\\(.+\\)|\\$\\{[\\w.:-]*[@/][\\w.:@/-]*}|#\\{.+}|\\{\\{.+}}|\\(\\(.+\\)\\)");
+
+	/**
+	 * A URI or an ARN says where a key is kept. A colon alone is no evidence, because a
+	 * password can have one.
+	 */
+	private static final Pattern REFERENCE = Pattern.compile("(?s)[A-Za-z][A-Za-z0-9+.-]*://.+|arn:[a-z-]+:[\\w-]+:.+");
 
 	private static final Pattern PATH = Pattern.compile(
 			"(?i:file|classpath):.+|(?:[A-Za-z]:[/\\\\]|\\\\\\\\)[\\w.$ -]+[/\\\\.][\\w.$ /\\\\-]+|(?:\\.{0,2}|~)/(?:[a-z._/-]+|[A-Za-z][a-z_-]{2,}/[\\w.=@ /-]+)");
@@ -86,7 +92,7 @@ public final class KeyChecks {
 			return new Mistake("is the path of a file. The file is not read, so the path would be the key.",
 					keyFileAdvice(setting));
 		}
-		return null;
+		return REFERENCE.matcher(text).matches() ? unresolved() : null;
 	}
 
 	public static Mistake unresolved() {

@@ -11,6 +11,7 @@ import java.util.Map;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.contract.Warnings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,14 @@ class KeyContractTests {
 			@hush.key@                     | ${NAME}
 			ENC(hush)                      | was not decrypted or resolved
 			${sm://hush}                   | was not decrypted or resolved
+			${arn:aws:ssm:eu:1:hush}       | was not decrypted or resolved
+			sm://hush                      | was not decrypted or resolved
+			op://Our keys/hush/password    | was not decrypted or resolved
+			ref+vault://keys/hush#/value   | was not decrypted or resolved
+			https://keys.example/hush      | was not decrypted or resolved
+			arn:aws:ssm:eu:1:hush          | was not decrypted or resolved
+			arn:aws-cn:s3:::keys/hush      | was not decrypted or resolved
+			file:///hush                   | configtree:
 			/run/keys/hush                 | configtree:
 			/secrets/env=prod/hush         | configtree:
 			file:hush.txt                  | configtree:
@@ -95,7 +104,7 @@ class KeyContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "$ecr3t", "/3q2V7/k9xLm0aZc8TQw1yHbN5uJd4Rs", "my/secret", "50%off%", "@Winter2024@",
-			"%Passw0rd%", "Z\u00FCrich\u5730\u57DF" })
+			"%Passw0rd%", "base64:3q2V7/k9xLm0aZc8", "arn:old", "7://x", "Z\u00FCrich\u5730\u57DF" })
 	void passwordShouldBeAKey(String key) throws IOException {
 		assertThat(start("", "--macula.gossip.secret=" + key).isRunning()).isTrue();
 	}
@@ -107,7 +116,7 @@ class KeyContractTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "$HUSH", "/run/keys/hush", "hush\uFFFD" })
+	@ValueSource(strings = { "$HUSH", "/run/keys/hush", "op://keys/hush", "hush\uFFFD" })
 	void mistakenKeyShouldStayAcceptedForARotation(String key) throws IOException {
 		assertThat(start("", "--macula.gossip.secret=new", "--macula.gossip.accepted-secrets=" + key).isRunning())
 			.isTrue();
@@ -119,6 +128,31 @@ class KeyContractTests {
 		this.variables.put("MACULA_GOSSIP_" + variable, "/run/secrets/gossip");
 		assertRefused("", List.of(variable, "configtree:"));
 		assertThat(start("macula.gossip.secret: hush").isRunning()).isTrue();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "gossip-secret, secret", "gossip_secret, secret", "GOSSIP_SECRET, secret", "gossip/secret, secret",
+			"orders-gossip-secret.txt, secret", "secret-for-gossip, secret", "macula.gossip.node-secret, secret",
+			"gossip-cookie, distribution.cookie" })
+	void keyFileWithAnotherNameShouldBeRefusedUnlessThereIsAKey(String name, String setting) throws IOException {
+		String tree = keyFile(name);
+		assertRefused("", List.of("Did you mean 'macula.gossip." + setting + "'"), tree);
+		int before = this.output.length();
+		assertThat(start("macula.gossip.secret: hush", tree).isRunning()).isTrue();
+		assertThat(Warnings.in(this.output.getAll().substring(before))).hasSize(name.startsWith("macula") ? 1 : 0);
+	}
+
+	@Test
+	void variableWithoutThePrefixShouldBeRefusedUnlessTheSecretRefersToIt() throws IOException {
+		this.variables.put("GOSSIP_SECRET", "hush");
+		assertRefused("", List.of("GOSSIP_SECRET", "macula.gossip.secret"));
+		assertThat(start("macula.gossip.secret: ${GOSSIP_SECRET}").getStatus().open()).isFalse();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "macula.gossip.secret, false", "database-secret, true", "gossip-topic, true" })
+	void fileThatIsBoundOrUnrelatedShouldStart(String name, boolean open) throws IOException {
+		assertThat(start("", keyFile(name)).getStatus().open()).isEqualTo(open);
 	}
 
 	@ParameterizedTest
@@ -137,9 +171,21 @@ class KeyContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "shop:\n  secret:hush\n", "shop:\n\u00A0\u00A0secret: hush\n",
-			"macula.gossip.metadata.secret-file: none", "macula.gossip.secure: false" })
+			"macula.gossip.metadata.secret-file: none", "macula.gossip.secure: false", "gossip-secret: ''",
+			"gossip.secret.enabled: false", "logging.level.io.macula.gossip.service.config.CookieChoice: debug",
+			"spring.security.oauth2.client.registration.gossip.client-secret: hush" })
 	void openClusterWithoutSuchEvidenceShouldStart(String yaml) throws IOException {
 		assertThat(start(yaml).isRunning()).isTrue();
+	}
+
+	/**
+	 * Write a file of a config tree, and return the argument that imports the tree.
+	 */
+	private String keyFile(String name) throws IOException {
+		Path tree = this.directory.resolve("keys");
+		Files.createDirectories(tree.resolve(name).getParent());
+		Files.writeString(tree.resolve(name), "hush");
+		return "--spring.config.import=configtree:" + tree + "/";
 	}
 
 	private void assertRefused(String yaml, List<String> report, String... arguments) {
