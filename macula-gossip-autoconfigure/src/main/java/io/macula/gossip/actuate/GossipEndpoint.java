@@ -2,12 +2,12 @@ package io.macula.gossip.actuate;
 
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -31,7 +31,9 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 
 /**
- * {@link Endpoint} that exposes the clusters and their members.
+ * {@link Endpoint} that exposes the clusters and their members. Times are ISO 8601 text,
+ * because the mapper that JMX falls back to on Spring Boot 3.5 cannot write an
+ * {@code Instant}.
  */
 @Endpoint(id = "gossip")
 public class GossipEndpoint {
@@ -247,12 +249,12 @@ public class GossipEndpoint {
 	 * @param lastError why the last announcement could not be sent on the interface;
 	 * {@code null} if it was sent
 	 */
-	public record InterfaceDescriptor(String name, String address, String reason, @Nullable Instant ownHeardAt,
+	public record InterfaceDescriptor(String name, String address, String reason, @Nullable String ownHeardAt,
 			@Nullable String lastError) {
 
 		static InterfaceDescriptor of(GossipInterface used) {
 			return new InterfaceDescriptor(used.name(), used.address().getHostAddress(), used.reason(),
-					used.ownHeardAt(), used.lastError());
+					Objects.toString(used.ownHeardAt(), null), used.lastError());
 		}
 
 	}
@@ -282,11 +284,11 @@ public class GossipEndpoint {
 	 * @param lastAt when the last datagram was received
 	 * @param explanation the cause and a suggested fix
 	 */
-	public record RefusalDescriptor(String reason, String source, long count, Instant lastAt, String explanation) {
+	public record RefusalDescriptor(String reason, String source, long count, String lastAt, String explanation) {
 
 		static RefusalDescriptor of(GossipRefusal refusal) {
 			return new RefusalDescriptor(lowerCase(refusal.reason()), refusal.source().getHostAddress(),
-					refusal.count(), refusal.lastAt(), refusal.explanation());
+					refusal.count(), refusal.lastAt().toString(), refusal.explanation());
 		}
 
 	}
@@ -307,13 +309,13 @@ public class GossipEndpoint {
 	 * @param ready whether it is connected and its application accepts traffic
 	 * @param encrypted whether it has a link that is encrypted
 	 */
-	public record MemberDescriptor(String name, String state, String address, Instant discoveredAt,
-			@Nullable Instant connectedAt, Instant lastHeardAt, @Nullable String lastError,
+	public record MemberDescriptor(String name, String state, String address, String discoveredAt,
+			@Nullable String connectedAt, String lastHeardAt, @Nullable String lastError,
 			Map<String, String> metadata, @Nullable String application, boolean ready, boolean encrypted) {
 
 		static MemberDescriptor of(GossipClusterService service, GossipNode node) {
 			return new MemberDescriptor(node.name().value(), lowerCase(node.state()), node.address().getHostAddress(),
-					node.discoveredAt(), node.connectedAt(), node.lastHeardAt(), node.lastError(),
+					node.discoveredAt().toString(), Objects.toString(node.connectedAt(), null), node.lastHeardAt().toString(), node.lastError(),
 					MaskedMetadata.of(node.metadata()), node.application(), node.isReady(),
 					service.isEncrypted(node.name()));
 		}
