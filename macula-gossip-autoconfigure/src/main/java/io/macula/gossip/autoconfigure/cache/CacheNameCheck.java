@@ -33,7 +33,10 @@ final class CacheNameCheck implements SmartInitializingSingleton {
 
 	private final ConfigurableListableBeanFactory beans;
 
-	CacheNameCheck(List<String> configured, ConfigurableListableBeanFactory beans, Log logger) {
+	private final boolean test;
+
+	CacheNameCheck(List<String> configured, ConfigurableListableBeanFactory beans, boolean test, Log logger) {
+		this.test = test;
 		this.logger = logger;
 		this.configured = configured;
 		this.beans = beans;
@@ -45,6 +48,10 @@ final class CacheNameCheck implements SmartInitializingSingleton {
 	}
 
 	private void check() {
+		if (this.test && !mayCreateCaches()) {
+			// The test loads a part of the application, and the caches are in the rest
+			return;
+		}
 		Set<String> real = new TreeSet<>();
 		this.beans.getBeanProvider(BroadcastCaches.class)
 			.ifUnique((caches) -> caches.coverage().forEach((cache) -> real.add(cache.name())));

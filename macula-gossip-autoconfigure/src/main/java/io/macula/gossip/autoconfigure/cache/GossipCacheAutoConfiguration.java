@@ -9,6 +9,7 @@ import java.util.Optional;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.autoconfigure.check.OpenClusterCheck;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
@@ -129,7 +130,7 @@ public final class GossipCacheAutoConfiguration {
 	@ConditionalOnProperty(name = EnableAutoConfiguration.ENABLED_OVERRIDE_PROPERTY, matchIfMissing = true)
 	CacheNameCheck gossipCacheNameCheck(GossipProperties properties, ConfigurableListableBeanFactory beans,
 			Environment environment) {
-		return new CacheNameCheck(properties.getCache().getNames(), beans, coverageLog(environment));
+		return new CacheNameCheck(properties.getCache().getNames(), beans, TestEnvironment.isTest(environment), coverageLog(environment));
 	}
 
 	@Bean
