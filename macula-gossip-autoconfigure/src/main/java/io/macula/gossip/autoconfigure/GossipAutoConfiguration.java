@@ -5,6 +5,7 @@ import java.util.List;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.condition.OnGossipEnabled;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeansRegistrar;
 import io.macula.gossip.concurrent.IsolatedThreads;
@@ -41,6 +42,7 @@ import org.springframework.scheduling.TaskScheduler;
  * Each integration, such as events or the leader, has an auto-configuration of its own.
  */
 @AutoConfiguration
+@NotScanned
 @Conditional(OnGossipEnabled.class)
 @EnableConfigurationProperties(GossipProperties.class)
 // This order is also that of the listeners that have none of their own

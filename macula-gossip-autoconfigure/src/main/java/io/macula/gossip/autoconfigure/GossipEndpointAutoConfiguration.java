@@ -10,6 +10,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.GossipEndpoint;
 import io.macula.gossip.actuate.GossipTargetsEndpoint;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnWebEndpoint;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.cache.BroadcastCaches;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.support.WarningSource;
@@ -32,6 +33,7 @@ import org.springframework.context.annotation.Bean;
  * masking secrets in Spring Boot's other endpoints.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
+@NotScanned
 @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
 public final class GossipEndpointAutoConfiguration {
 

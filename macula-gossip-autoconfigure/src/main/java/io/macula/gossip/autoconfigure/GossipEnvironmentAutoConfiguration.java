@@ -1,6 +1,7 @@
 package io.macula.gossip.autoconfigure;
 
 import io.macula.gossip.autoconfigure.binding.EmptyVariables;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -11,6 +12,7 @@ import org.springframework.context.annotation.Import;
  * variables. It has no condition, because an empty variable can disable the starter.
  */
 @AutoConfiguration
+@NotScanned
 @Import(EmptyVariables.class)
 public final class GossipEnvironmentAutoConfiguration {
 

@@ -2,6 +2,7 @@ package io.macula.gossip.autoconfigure;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.GossipHealthIndicator;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -19,6 +20,7 @@ import org.springframework.context.annotation.Bean;
  * {@link EnableAutoConfiguration Auto-configuration} for {@link GossipHealthIndicator}.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
+@NotScanned
 @ConditionalOnClass(ConditionalOnEnabledHealthIndicator.class)
 @ConditionalOnBean(GossipClusterService.class)
 @ConditionalOnEnabledHealthIndicator("gossip")

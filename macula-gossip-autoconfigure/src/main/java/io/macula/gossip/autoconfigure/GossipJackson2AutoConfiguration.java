@@ -2,6 +2,7 @@ package io.macula.gossip.autoconfigure;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.condition.OnGossipEnabled;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeansRegistrar;
@@ -24,6 +25,7 @@ import org.springframework.context.annotation.Import;
  * messages with Jackson 2, on Spring Boot 3 or when Jackson 3 is absent.
  */
 @AutoConfiguration(before = GossipJacksonAutoConfiguration.class)
+@NotScanned
 @ConditionalOnClass(ObjectMapper.class)
 @Conditional({ OnGossipEnabled.class, GossipJackson2AutoConfiguration.Jackson2Preferred.class })
 @Import(LateBeansRegistrar.class)

@@ -1,6 +1,7 @@
 package io.macula.gossip.autoconfigure;
 
 import io.macula.gossip.GossipMessageConverter;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.condition.OnGossipEnabled;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeansRegistrar;
@@ -21,6 +22,7 @@ import org.springframework.context.annotation.Import;
  * messages with Jackson 3, using the application's {@code JsonMapper} if there is one.
  */
 @AutoConfiguration
+@NotScanned
 @ConditionalOnClass(JsonMapper.class)
 @Conditional(OnGossipEnabled.class)
 @Import(LateBeansRegistrar.class)

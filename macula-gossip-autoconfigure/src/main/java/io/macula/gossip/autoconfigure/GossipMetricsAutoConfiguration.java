@@ -6,6 +6,7 @@ import java.util.function.ToDoubleFunction;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.BroadcastMetrics;
 import io.macula.gossip.actuate.GossipMetrics;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.election.GossipLeadership;
@@ -33,6 +34,7 @@ import org.springframework.context.annotation.Bean;
 		afterName = {
 				"org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration",
 				"org.springframework.boot.actuate.autoconfigure.metrics.CompositeMeterRegistryAutoConfiguration" })
+@NotScanned
 @ConditionalOnClass(MeterRegistry.class)
 @ConditionalOnBean({ MeterRegistry.class, GossipClusterService.class })
 public final class GossipMetricsAutoConfiguration {

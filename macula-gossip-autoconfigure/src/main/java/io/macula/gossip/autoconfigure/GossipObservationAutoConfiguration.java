@@ -1,6 +1,7 @@
 package io.macula.gossip.autoconfigure;
 
 import io.macula.gossip.actuate.MessageObservations;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.condition.OnGossipEnabled;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeansRegistrar;
@@ -23,6 +24,7 @@ import org.springframework.context.annotation.Import;
 @AutoConfiguration(
 		afterName = { "org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration",
 				"org.springframework.boot.actuate.autoconfigure.observation.ObservationAutoConfiguration" })
+@NotScanned
 @ConditionalOnClass(ObservationRegistry.class)
 @ConditionalOnBean(ObservationRegistry.class)
 @Conditional(OnGossipEnabled.class)

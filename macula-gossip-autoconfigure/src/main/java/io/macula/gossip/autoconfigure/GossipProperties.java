@@ -10,6 +10,7 @@ import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.FailureDetectionSettings;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.Protocol;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.BeanUtils;
@@ -21,6 +22,7 @@ import org.springframework.boot.context.properties.NestedConfigurationProperty;
  * the service's builder.
  */
 @ConfigurationProperties("macula.gossip")
+@NotScanned
 public class GossipProperties {
 
 	/**

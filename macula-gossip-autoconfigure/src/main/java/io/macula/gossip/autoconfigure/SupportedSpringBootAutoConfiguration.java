@@ -1,5 +1,7 @@
 package io.macula.gossip.autoconfigure;
 
+import io.macula.gossip.autoconfigure.condition.NotScanned;
+
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Conditional;
@@ -10,6 +12,7 @@ import org.springframework.context.annotation.Conditional;
  * with a missing class.
  */
 @AutoConfiguration(before = GossipAutoConfiguration.class)
+@NotScanned
 @Conditional(OnSupportedSpringBoot.class)
 public final class SupportedSpringBootAutoConfiguration {
 

@@ -3,6 +3,7 @@ package io.macula.gossip.boot3;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.health.CompositeHealthContributorConfiguration;
@@ -21,6 +22,7 @@ import org.springframework.context.annotation.Bean;
  * Boot 3.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
+@NotScanned
 @ConditionalOnClass(ConditionalOnEnabledHealthIndicator.class)
 @ConditionalOnBean(GossipClusterService.class)
 @ConditionalOnEnabledHealthIndicator("gossip")

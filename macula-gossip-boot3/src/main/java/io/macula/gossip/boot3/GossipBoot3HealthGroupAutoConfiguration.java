@@ -1,6 +1,7 @@
 package io.macula.gossip.boot3;
 
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.cloud.HealthGroups;
 import io.macula.gossip.cloud.Rotation;
 
@@ -18,6 +19,7 @@ import org.springframework.context.annotation.Bean;
  * Boot 3.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
+@NotScanned
 @ConditionalOnClass(HealthEndpoint.class)
 @ConditionalOnBean(Rotation.class)
 public final class GossipBoot3HealthGroupAutoConfiguration {

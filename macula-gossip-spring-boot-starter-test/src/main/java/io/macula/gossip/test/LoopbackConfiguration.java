@@ -10,6 +10,7 @@ import java.util.List;
 import io.macula.gossip.ListenOn;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.net.ThisMachine;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
@@ -27,6 +28,7 @@ import org.springframework.core.annotation.Order;
  * Configuration imported by {@link EnableGossip}.
  */
 @Configuration(proxyBeanMethods = false)
+@NotScanned
 class LoopbackConfiguration {
 
 	private static final Log logger = LogFactory.getLog(EnableGossip.class);

@@ -1,5 +1,7 @@
 package io.macula.gossip.test;
 
+import io.macula.gossip.autoconfigure.condition.NotScanned;
+
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -10,6 +12,7 @@ import org.springframework.core.annotation.Order;
  * Configuration imported by {@link AutoConfigureTestGossip}.
  */
 @Configuration(proxyBeanMethods = false)
+@NotScanned
 class TestNetworkConfiguration {
 
 	@Bean

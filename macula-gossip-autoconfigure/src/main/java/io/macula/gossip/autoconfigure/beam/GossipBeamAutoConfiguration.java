@@ -9,6 +9,7 @@ import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnStandaloneWithout;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeansRegistrar;
 import io.macula.gossip.beam.ErlangRpc;
@@ -39,6 +40,7 @@ import org.springframework.context.annotation.Lazy;
  * Erlang and Elixir functions.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
+@NotScanned
 @ConditionalOnBean(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
 @Import(LateBeansRegistrar.class)
@@ -79,6 +81,7 @@ public final class GossipBeamAutoConfiguration {
 	}
 
 	@Configuration(proxyBeanMethods = false)
+	@NotScanned
 	@ConditionalOnFeature(FeatureSwitch.PHOENIX)
 	@ConditionalOnClass(MeterBinder.class)
 	static class MetricsConfiguration {

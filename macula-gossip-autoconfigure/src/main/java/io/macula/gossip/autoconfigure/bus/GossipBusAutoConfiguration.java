@@ -5,6 +5,7 @@ import java.io.IOException;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeansRegistrar;
 import io.macula.gossip.broadcast.Broadcast;
@@ -40,6 +41,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @AutoConfiguration(after = GossipAutoConfiguration.class,
 		beforeName = { "org.springframework.cloud.bus.BusAutoConfiguration",
 				"org.springframework.cloud.bus.BusStreamAutoConfiguration" })
+@NotScanned
 @ConditionalOnClass(value = { BusBridge.class, JsonMapper.class },
 		name = "org.springframework.boot.EnvironmentPostProcessor")
 @ConditionalOnProperty(name = "spring.cloud.bus.enabled", matchIfMissing = true)

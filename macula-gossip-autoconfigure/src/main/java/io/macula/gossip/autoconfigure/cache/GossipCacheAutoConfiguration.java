@@ -13,6 +13,7 @@ import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.autoconfigure.check.OpenClusterCheck;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.metadata.ApplicationName;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.Channel;
@@ -61,6 +62,7 @@ import org.springframework.util.ReflectionUtils;
  * {@link EnableAutoConfiguration Auto-configuration} for cache eviction across instances.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
+@NotScanned
 @ConditionalOnFeature(FeatureSwitch.CACHES)
 @ConditionalOnSingleCandidate(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)

@@ -4,6 +4,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnStandaloneWithout;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.cache.StandaloneCaches;
 
@@ -20,6 +21,7 @@ import org.springframework.context.annotation.Fallback;
  * standalone instance without {@code macula.gossip.cache.names}.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
+@NotScanned
 @ConditionalOnStandaloneWithout(FeatureSwitch.CACHES)
 @ConditionalOnBean(GossipClusterService.class)
 public final class GossipStandaloneCacheAutoConfiguration {

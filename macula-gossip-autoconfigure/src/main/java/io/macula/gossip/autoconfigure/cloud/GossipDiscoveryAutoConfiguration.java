@@ -7,6 +7,7 @@ import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.lifecycle.EarlyStart;
 import io.macula.gossip.autoconfigure.metadata.ApplicationName;
 import io.macula.gossip.cloud.DiscoveryEventPublisher;
@@ -58,6 +59,7 @@ import org.springframework.util.StringUtils;
 @AutoConfiguration(after = GossipAutoConfiguration.class,
 		beforeName = { "org.springframework.cloud.client.CommonsClientAutoConfiguration",
 				"org.springframework.cloud.client.ReactiveCommonsClientAutoConfiguration" })
+@NotScanned
 @ConditionalOnClass(DiscoveryClient.class)
 @ConditionalOnDiscoveryEnabled
 @ConditionalOnFeature(FeatureSwitch.DISCOVERY)
@@ -92,6 +94,7 @@ public final class GossipDiscoveryAutoConfiguration {
 	}
 
 	@Configuration(proxyBeanMethods = false)
+	@NotScanned
 	@ConditionalOnBlockingDiscoveryEnabled
 	static class BlockingConfiguration {
 
@@ -104,6 +107,7 @@ public final class GossipDiscoveryAutoConfiguration {
 	}
 
 	@Configuration(proxyBeanMethods = false)
+	@NotScanned
 	@ConditionalOnReactiveDiscoveryEnabled
 	static class ReactiveConfiguration {
 
@@ -115,6 +119,7 @@ public final class GossipDiscoveryAutoConfiguration {
 		}
 
 		@Configuration(proxyBeanMethods = false)
+		@NotScanned
 		@Conditional(OnReactiveHealth.class)
 		@ConditionalOnDiscoveryHealthIndicatorEnabled
 		@EnableConfigurationProperties(DiscoveryClientHealthIndicatorProperties.class)
@@ -131,6 +136,7 @@ public final class GossipDiscoveryAutoConfiguration {
 	}
 
 	@Configuration(proxyBeanMethods = false)
+	@NotScanned
 	@ConditionalOnClass(LoadBalancerCacheManager.class)
 	@LoadBalancerClients(defaultConfiguration = HealthCheckPortConfiguration.class)
 	static class LoadBalancerConfiguration {

@@ -8,6 +8,7 @@ import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.cloud.HealthGroups;
 import io.macula.gossip.cloud.Rotation;
 
@@ -26,6 +27,7 @@ import org.springframework.context.annotation.Configuration;
  * {@code macula.gossip.discovery.health-group}. It does not need Spring Cloud.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
+@NotScanned
 @ConditionalOnBean(Rotation.class)
 @ConditionalOnFeature(FeatureSwitch.HEALTH_GROUP)
 public final class GossipHealthGroupAutoConfiguration {
@@ -47,6 +49,7 @@ public final class GossipHealthGroupAutoConfiguration {
 	}
 
 	@Configuration(proxyBeanMethods = false)
+	@NotScanned
 	@ConditionalOnClass(HealthEndpoint.class)
 	static class SpringBoot4Configuration {
 

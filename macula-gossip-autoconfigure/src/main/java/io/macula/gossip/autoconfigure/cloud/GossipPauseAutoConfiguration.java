@@ -1,6 +1,7 @@
 package io.macula.gossip.autoconfigure.cloud;
 
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.cloud.Rotation;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -20,6 +21,7 @@ import org.springframework.context.annotation.Bean;
  * take this instance out of rotation, and {@code /actuator/resume} put it back.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
+@NotScanned
 @ConditionalOnClass({ PauseHandler.class, Endpoint.class })
 @ConditionalOnBean(Rotation.class)
 public final class GossipPauseAutoConfiguration {

@@ -1,6 +1,7 @@
 package io.macula.gossip.autoconfigure.cloud;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.cloud.GossipRegistration;
 import io.macula.gossip.cloud.GossipServiceRegistry;
 import io.macula.gossip.cloud.Rotation;
@@ -28,6 +29,7 @@ import org.springframework.core.env.Environment;
  * it sees theirs.
  */
 @AutoConfiguration(after = GossipDiscoveryAutoConfiguration.class)
+@NotScanned
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnClass(Registration.class)
 @ConditionalOnBean(ServiceCatalog.class)
@@ -52,6 +54,7 @@ public final class GossipRegistrationAutoConfiguration {
 	 * Spring Cloud's own configuration of the endpoint runs before the registry exists.
 	 */
 	@Configuration(proxyBeanMethods = false)
+	@NotScanned
 	@ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
 	@ConditionalOnBean(Rotation.class)
 	@ConditionalOnMissingBean({ Registration.class, ServiceRegistry.class, AutoServiceRegistration.class })

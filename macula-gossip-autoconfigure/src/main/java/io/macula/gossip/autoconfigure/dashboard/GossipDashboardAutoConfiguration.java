@@ -4,6 +4,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.GossipDashboardEndpoint;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnWebEndpoint;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ import org.springframework.core.env.Environment;
  * Every application reports its facts to the dashboards of the others.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
+@NotScanned
 @ConditionalOnBean(GossipClusterService.class)
 @ImportRuntimeHints(GossipDashboardAutoConfiguration.Hints.class)
 public final class GossipDashboardAutoConfiguration {
@@ -39,6 +41,7 @@ public final class GossipDashboardAutoConfiguration {
 	}
 
 	@Configuration(proxyBeanMethods = false)
+	@NotScanned
 	@ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
 	static class EndpointConfiguration {
 

@@ -7,6 +7,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.autoconfigure.check.OpenClusterCheck;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.lifecycle.ContextTree;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeansRegistrar;
@@ -46,6 +47,7 @@ import org.springframework.util.function.SingletonSupplier;
  * {@link EnableAutoConfiguration Auto-configuration} for cluster events.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
+@NotScanned
 @ConditionalOnSingleCandidate(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
 @Import(LateBeansRegistrar.class)
@@ -111,6 +113,7 @@ public final class GossipEventAutoConfiguration {
 	}
 
 	@Configuration(proxyBeanMethods = false)
+	@NotScanned
 	@ConditionalOnClass({ Mono.class, ReactiveTransactionManager.class })
 	@ConditionalOnSingleCandidate(GossipClusterService.class)
 	static class ReactiveConfiguration {

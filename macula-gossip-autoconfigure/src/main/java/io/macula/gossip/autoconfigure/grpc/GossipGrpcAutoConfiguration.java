@@ -7,6 +7,7 @@ import io.grpc.NameResolver;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.lifecycle.EarlyStart;
 import io.macula.gossip.grpc.GossipNameResolverProvider;
 
@@ -29,6 +30,7 @@ import org.springframework.util.function.SingletonSupplier;
  * and resolves targets such as {@code gossip:///orders}.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
+@NotScanned
 @ConditionalOnClass({ GrpcChannelBuilderCustomizer.class, NameResolver.Args.Key.class })
 @ConditionalOnSingleCandidate(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)

@@ -13,6 +13,7 @@ import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.autoconfigure.check.OpenClusterCheck;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.lifecycle.EarlyStart;
 import io.macula.gossip.hazelcast.HazelcastJoin;
 import io.macula.gossip.support.Standalone;
@@ -46,6 +47,7 @@ import org.springframework.core.io.ResourceLoader;
 		afterName = "org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration",
 		beforeName = { "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration",
 				"org.springframework.boot.hazelcast.autoconfigure.health.HazelcastHealthContributorAutoConfiguration" })
+@NotScanned
 @ConditionalOnFeature(FeatureSwitch.HAZELCAST)
 @ConditionalOnSingleCandidate(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
@@ -54,6 +56,7 @@ public final class GossipHazelcastAutoConfiguration {
 	private static final String CUSTOMIZER = "org.springframework.boot.hazelcast.autoconfigure.HazelcastConfigCustomizer";
 
 	@Configuration(proxyBeanMethods = false)
+	@NotScanned
 	@ConditionalOnMissingClass(CUSTOMIZER)
 	static class MissingHazelcastConfiguration {
 
@@ -67,6 +70,7 @@ public final class GossipHazelcastAutoConfiguration {
 	}
 
 	@Configuration(proxyBeanMethods = false)
+	@NotScanned
 	@ConditionalOnClass(name = CUSTOMIZER)
 	static class JoinConfiguration {
 

@@ -14,6 +14,7 @@ import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.autoconfigure.check.OpenClusterCheck;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
+import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.lifecycle.ContextTree;
 import io.macula.gossip.autoconfigure.metadata.ApplicationName;
 import io.macula.gossip.leader.LeaderOnly;
@@ -52,10 +53,12 @@ import org.springframework.integration.leader.event.OnGrantedEvent;
  * is always present, so that {@link LeaderOnly} is never silently ignored.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
+@NotScanned
 @Import({ LeaderOnlyPostProcessor.class, AdviceOrderPostProcessor.class })
 public final class GossipLeaderAutoConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
+	@NotScanned
 	@ConditionalOnFeature(FeatureSwitch.LEADER)
 	@ConditionalOnSingleCandidate(GossipClusterService.class)
 	@EnableConfigurationProperties(GossipProperties.class)
@@ -152,6 +155,7 @@ public final class GossipLeaderAutoConfiguration {
 	}
 
 	@Configuration(proxyBeanMethods = false)
+	@NotScanned
 	@ConditionalOnFeature(FeatureSwitch.LEADER)
 	@ConditionalOnClass(OnGrantedEvent.class)
 	@ConditionalOnBean(GossipProperties.class)
