@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.macula.gossip.testing.ApplicationProcess;
 import io.macula.gossip.testing.Baseline;
 import io.macula.gossip.testing.HandoverLog;
 import io.macula.gossip.testing.Requires;
@@ -124,6 +125,25 @@ class RollingUpgradeIntegrationTests {
 		assertThat(awaitLeader()).isSameAs(worker);
 		assertThat(web.log() + worker.log()).containsOnlyOnce("Yielding leadership")
 			.doesNotContain("have both been leading");
+	}
+
+	@Test
+	@Tag("slow")
+	@Tag("once")
+	void sampleShouldTakeOverFromTheSampleOfTheBaseline() throws Exception {
+		for (Build build : List.of(Build.BASELINE, Build.CURRENT)) {
+			List<String> command = ApplicationProcess.javaWith(build.jar("sample-app").toString(),
+					"org.springframework.boot.loader.launch.JarLauncher",
+					"--macula.gossip.failure-detection.probe-timeout=30s");
+			Node node = new Node(new ProcessBuilder(command), this.cluster);
+			this.started.add(node);
+			this.running.add(node);
+			node.awaitStart();
+			assertThat(awaitLeader()).isSameAs(this.started.get(0));
+		}
+		this.running.remove(0).terminate();
+		assertThat(awaitLeader()).isSameAs(this.started.get(1));
+		assertThat(this.started).allSatisfy((node) -> assertThat(node.log()).doesNotContain(" ERROR "));
 	}
 
 	private static List<Long> runs(Node node) {
