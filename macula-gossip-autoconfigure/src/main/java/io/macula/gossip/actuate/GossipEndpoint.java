@@ -310,14 +310,14 @@ public class GossipEndpoint {
 	 * @param encrypted whether it has a link that is encrypted
 	 */
 	public record MemberDescriptor(String name, String state, String address, String discoveredAt,
-			@Nullable String connectedAt, String lastHeardAt, @Nullable String lastError,
-			Map<String, String> metadata, @Nullable String application, boolean ready, boolean encrypted) {
+			@Nullable String connectedAt, String lastHeardAt, @Nullable String lastError, Map<String, String> metadata,
+			@Nullable String application, boolean ready, boolean encrypted) {
 
 		static MemberDescriptor of(GossipClusterService service, GossipNode node) {
 			return new MemberDescriptor(node.name().value(), lowerCase(node.state()), node.address().getHostAddress(),
-					node.discoveredAt().toString(), Objects.toString(node.connectedAt(), null), node.lastHeardAt().toString(), node.lastError(),
-					MaskedMetadata.of(node.metadata()), node.application(), node.isReady(),
-					service.isEncrypted(node.name()));
+					node.discoveredAt().toString(), Objects.toString(node.connectedAt(), null),
+					node.lastHeardAt().toString(), node.lastError(), MaskedMetadata.of(node.metadata()),
+					node.application(), node.isReady(), service.isEncrypted(node.name()));
 		}
 
 	}

@@ -43,23 +43,27 @@ class GossipEndpointTests {
 		assertThat(cluster.authenticated()).isFalse();
 		assertThat(cluster.open()).isTrue();
 		assertThat(cluster.problems()).containsExactly("it rains");
-		assertThat(cluster.interfaces()).containsExactly(
-				new GossipEndpoint.InterfaceDescriptor("lo", "127.0.0.1", "test", TestGossipClusterService.TIME.toString(), null));
+		assertThat(cluster.interfaces()).containsExactly(new GossipEndpoint.InterfaceDescriptor("lo", "127.0.0.1",
+				"test", TestGossipClusterService.TIME.toString(), null));
 		assertThat(cluster.peers())
 			.containsExactly(new GossipEndpoint.PeerDescriptor("db.example", List.of("127.0.0.1:45892"), "no route"));
 		assertThat(cluster.refused()).containsExactly(new GossipEndpoint.RefusalDescriptor("forged", "127.0.0.1", 3,
 				TestGossipClusterService.TIME.toString(), "another secret"));
 		assertThat(cluster.members()).containsExactly(
 				new GossipEndpoint.MemberDescriptor("DISCOVERED@h", "discovered", "127.0.0.1",
-						TestGossipClusterService.TIME.toString(), null, TestGossipClusterService.TIME.plusSeconds(2).toString(),
-						"no announcement for 5000 ms", Map.of(), null, false, false),
+						TestGossipClusterService.TIME.toString(), null,
+						TestGossipClusterService.TIME.plusSeconds(2).toString(), "no announcement for 5000 ms",
+						Map.of(), null, false, false),
 				new GossipEndpoint.MemberDescriptor("CONNECTED@h", "connected", "127.0.0.1",
-						TestGossipClusterService.TIME.toString(), TestGossipClusterService.TIME.plusSeconds(1).toString(),
-						TestGossipClusterService.TIME.plusSeconds(2).toString(), null, Map.of("zone", "a"), "orders", true, false),
+						TestGossipClusterService.TIME.toString(),
+						TestGossipClusterService.TIME.plusSeconds(1).toString(),
+						TestGossipClusterService.TIME.plusSeconds(2).toString(), null, Map.of("zone", "a"), "orders",
+						true, false),
 				new GossipEndpoint.MemberDescriptor("SUSPECTED@h", "suspected", "127.0.0.1",
-						TestGossipClusterService.TIME.toString(), TestGossipClusterService.TIME.plusSeconds(1).toString(),
-						TestGossipClusterService.TIME.plusSeconds(2).toString(), null, Map.of("zone", "a"), "orders", true,
-						false));
+						TestGossipClusterService.TIME.toString(),
+						TestGossipClusterService.TIME.plusSeconds(1).toString(),
+						TestGossipClusterService.TIME.plusSeconds(2).toString(), null, Map.of("zone", "a"), "orders",
+						true, false));
 	}
 
 	@Test

@@ -115,8 +115,9 @@ final class UnknownProperties {
 	 * any prefix, so it is evidence only if the node has no key.
 	 */
 	Optional<Unknown> findKey(Iterable<ConfigurationPropertySource> sources, Environment environment) {
-		return select(sources, environment, (source, name) -> isIntendedForGossip(name, isVariables(source))
-				|| (keyNamedBy(name).isPresent() && !isEmpty(source.getConfigurationProperty(name))))
+		return select(sources, environment,
+				(source, name) -> isIntendedForGossip(name, isVariables(source))
+						|| (keyNamedBy(name).isPresent() && !isEmpty(source.getConfigurationProperty(name))))
 			.stream()
 			.filter((unknown) -> unknown.key() != null)
 			.findFirst();
@@ -147,7 +148,8 @@ final class UnknownProperties {
 	 */
 	private static Optional<String> keyNamedBy(ConfigurationPropertyName name) {
 		String text = SimilarNames.letters(name.toString());
-		if (!text.contains("gossip") || text.contains("accepted") || BOUND_BY_SPRING.matcher(name.toString()).matches()) {
+		if (!text.contains("gossip") || text.contains("accepted")
+				|| BOUND_BY_SPRING.matcher(name.toString()).matches()) {
 			return Optional.empty();
 		}
 		return text.contains("secret") ? Optional.of("secret")

@@ -132,7 +132,8 @@ public final class GossipCacheAutoConfiguration {
 	@ConditionalOnProperty(name = EnableAutoConfiguration.ENABLED_OVERRIDE_PROPERTY, matchIfMissing = true)
 	CacheNameCheck gossipCacheNameCheck(GossipProperties properties, ConfigurableListableBeanFactory beans,
 			Environment environment) {
-		return new CacheNameCheck(properties.getCache().getNames(), beans, TestEnvironment.isTest(environment), coverageLog(environment));
+		return new CacheNameCheck(properties.getCache().getNames(), beans, TestEnvironment.isTest(environment),
+				coverageLog(environment));
 	}
 
 	@Bean

@@ -58,9 +58,8 @@ class ComponentScanContractTests {
 	 */
 	@EnableAutoConfiguration
 	@AutoConfigurationPackage(basePackages = "io.macula")
-	@ComponentScan(basePackages = "io.macula",
-			excludeFilters = { @Filter(type = FilterType.REGEX, pattern = TEST_CODE),
-					@Filter(type = FilterType.CUSTOM, classes = AutoConfigurationExcludeFilter.class) })
+	@ComponentScan(basePackages = "io.macula", excludeFilters = { @Filter(type = FilterType.REGEX, pattern = TEST_CODE),
+			@Filter(type = FilterType.CUSTOM, classes = AutoConfigurationExcludeFilter.class) })
 	static class MainClassInOurPackage {
 
 	}
