@@ -17,7 +17,6 @@ import com.hazelcast.spi.discovery.DiscoveryStrategy;
 import com.hazelcast.spi.discovery.SimpleDiscoveryNode;
 import io.macula.gossip.CallException;
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.support.LogText;
 import io.macula.gossip.support.OwnCalls;
@@ -107,11 +106,9 @@ final class GossipDiscoveryStrategy implements DiscoveryStrategy {
 	private Survey survey() {
 		NodeName own = this.cluster.getNodeName();
 		Map<NodeName, CompletableFuture<@Nullable Object>> calls = new HashMap<>();
-		for (GossipNode node : this.cluster.getTrustedNodes()) {
-			if (!node.name().equals(own)) {
-				calls.put(node.name(), OwnCalls.call(this.cluster, node.name(), LocalMembers.PROCESS,
-						this.self.cluster(), Object.class, CALL_TIMEOUT));
-			}
+		for (NodeName node : this.local.nodesFor(this.self.cluster())) {
+			calls.put(node, OwnCalls.call(this.cluster, node, LocalMembers.PROCESS, this.self.cluster(), Object.class,
+					CALL_TIMEOUT));
 		}
 		List<MemberState> joinable = new ArrayList<>(this.local.joinableBy(this.self));
 		boolean first = true;

@@ -3,14 +3,17 @@ package io.macula.gossip.integration.hazelcast;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import com.hazelcast.cluster.Address;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.integration.fixture.Cluster;
@@ -20,6 +23,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -39,6 +44,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class HazelcastTests {
 
 	private static final String ENABLED = "macula.gossip.hazelcast.enabled=true";
+
+	private static final String DISCOVERY = "macula_gossip_hazelcast";
 
 	private final Cluster cluster = new Cluster();
 
@@ -76,6 +83,47 @@ class HazelcastTests {
 		assertThat(bean.getBean(WithConfigBean.class).earlyState).isEqualTo("running, not ready");
 		assertThat(plain.getBean(GossipClusterService.class).getNode(Cluster.name(bean)).orElseThrow().metadata())
 			.containsKey("http.port");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "dev, billing, false", "dev, ORDERS, true", "shop, billing, true" })
+	void applicationsShouldShareTheirMapsOnlyUnderAChosenClusterName(String name, String application, boolean shared)
+			throws Exception {
+		String file = file("cluster-name: " + name);
+		ApplicationContext first = this.cluster.start("orders", Application.class, ENABLED, file);
+		hazelcast(first).getMap("stock").put("apples", 3);
+		ApplicationContext second = this.cluster.start(application, Application.class, ENABLED, file);
+		assertThat(hazelcast(second).getMap("stock").containsKey("apples")).isEqualTo(shared);
+	}
+
+	/**
+	 * A node of 0.8.0 sends this request to every application.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "billing, false", "orders, true" })
+	void memberWithTheDefaultClusterNameShouldAnswerOnlyItsOwnApplication(String application, boolean answered) {
+		ApplicationContext member = this.cluster.start("orders", Application.class, ENABLED);
+		Object answer = this.cluster.start(application, Application.class)
+			.getBean(GossipClusterService.class)
+			.getMessenger()
+			.call(Cluster.name(member), DISCOVERY, "dev", Duration.ofSeconds(30))
+			.join();
+		assertThat(answer != null).as("answered with %s", answer).isEqualTo(answered);
+	}
+
+	/**
+	 * A node of 0.8.0 answers every application in this form.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "billing, 1", "orders, 2" })
+	void memberWithTheDefaultClusterNameShouldAskOnlyItsOwnApplication(String application, int members) {
+		ApplicationContext old = this.cluster.start(application, Application.class, ENABLED);
+		Address address = hazelcast(old).getCluster().getLocalMember().getAddress();
+		GossipMessenger messenger = old.getBean(GossipClusterService.class).getMessenger();
+		messenger.unregister(DISCOVERY);
+		messenger.register(DISCOVERY, (request) -> List.of("dev", address.getHost(), address.getPort(), true));
+		assertThat(hazelcast(this.cluster.start("orders", Application.class, ENABLED)).getCluster().getMembers())
+			.hasSize(members);
 	}
 
 	@Test
