@@ -18,6 +18,7 @@ import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.UnreadableMessageException;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.BinaryTerm;
+import io.macula.gossip.etf.Keys;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
@@ -102,7 +103,7 @@ final class ElixirReader {
 			return plain(term, elements, type);
 		}
 		if (term instanceof MapTerm map
-				&& (Map.class.isAssignableFrom(raw) || (raw == Object.class && hasPlainKeys(map)))) {
+				&& (Map.class.isAssignableFrom(raw) || (raw == Object.class && Keys.arePlain(map)))) {
 			return map(map.entries(), type);
 		}
 		return this.conversion.term(term, false, type);
@@ -156,7 +157,8 @@ final class ElixirReader {
 		if (elements != null) {
 			List<@Nullable Object> values = new ArrayList<>(elements.size());
 			elements.forEach((element) -> values.add(tree(element)));
-			return values;
+			// The mapper would put the members of a set into a hash table
+			return (term instanceof MapTerm && !Keys.areFew(values) && Keys.collide(values)) ? opaque(term) : values;
 		}
 		if (term instanceof MapTerm map) {
 			Object value = Structs.valueOf(map);
@@ -219,15 +221,6 @@ final class ElixirReader {
 
 	private static boolean isKeyword(Term term) {
 		return term instanceof TupleTerm pair && pair.size() == 2 && pair.get(0).toJava() instanceof String;
-	}
-
-	/**
-	 * Other maps stay terms, as in {@link Term#toJava()}.
-	 */
-	private static boolean hasPlainKeys(MapTerm map) {
-		Map<Term, Term> keys = new LinkedHashMap<>();
-		map.entries().forEach((entry) -> keys.put(entry.getKey(), Structs.NIL));
-		return MapTerm.of(keys).toJava() instanceof Map;
 	}
 
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.BinaryTerm;
+import io.macula.gossip.etf.Keys;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
@@ -83,10 +84,7 @@ final class ElixirWriter {
 	}
 
 	private Term map(Map<?, ?> map, Use use, int depth) {
-		Map<Term, Term> entries = new LinkedHashMap<>();
-		map.forEach((key, element) -> entries.put(write(key, use, depth + 1), write(element, use, depth + 1)));
-		Assert.isTrue(entries.size() == map.size(), "Two map keys convert to the same term");
-		return MapTerm.of(entries);
+		return Keys.toTerm(map, (value) -> write(value, use, depth + 1));
 	}
 
 	private Term object(Object value, Use use, int depth) {

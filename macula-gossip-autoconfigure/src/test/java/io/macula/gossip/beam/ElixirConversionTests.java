@@ -1,9 +1,14 @@
 package io.macula.gossip.beam;
 
 import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
@@ -16,10 +21,14 @@ import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.beam.ElixirWriter.Use;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.ListTerm;
+import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.json.Jackson2MessageConverter;
 import io.macula.gossip.json.JacksonMessageConverter;
+import io.macula.gossip.message.MessageCodec;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.PropertyNamingStrategies;
@@ -35,6 +44,11 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
  * Tests for {@link ElixirWriter} and {@link ElixirReader}, with both versions of Jackson.
  */
 class ElixirConversionTests {
+
+	/**
+	 * So many that quadratic work takes minutes.
+	 */
+	private static final int COLLIDING = 1 << 17;
 
 	static Stream<GossipMessageConverter> converters() {
 		return Stream.of(JacksonMessageConverter.of(SingletonSupplier.of(() -> new JsonMapper())),
@@ -99,6 +113,53 @@ class ElixirConversionTests {
 		}
 	}
 
+	@Test
+	@Timeout(20)
+	void mapWithCollidingKeysShouldBeReadInLinearTime() {
+		MapTerm map = keys(COLLIDING, ElixirConversionTests::collidingTuple);
+		ElixirReader reader = new ElixirReader(null);
+		assertThat(reader.read(map, Object.class) == map).as("the map stays a term").isTrue();
+		assertThat(((Map<?, ?>) reader.read(Term.of(Map.of("nested", map)), Map.class)).get("nested") == map)
+			.as("the nested map stays a term")
+			.isTrue();
+	}
+
+	@Test
+	@Timeout(20)
+	void mapWithCollidingKeysShouldBeWrittenInLinearTime() {
+		Map<String, Integer> map = new HashMap<>();
+		IntStream.range(0, COLLIDING)
+			.forEach((number) -> map
+				.put(Integer.toBinaryString(COLLIDING + number).replace("0", "Aa").replace("1", "BB"), number));
+		assertThat(List.of(write(null, map), new MessageCodec(null).write(map, false)))
+			.extracting((term) -> ((MapTerm) term).size())
+			.containsOnly(COLLIDING);
+	}
+
+	@ParameterizedTest
+	@MethodSource("converters")
+	void largeSetShouldBeRefusedOnlyIfItsMembersCollide(GossipMessageConverter converter) {
+		ElixirReader reader = new ElixirReader(converter);
+		Term cells = Term.of(Map.of("cells", set((number) -> TupleTerm.of(Term.of(number), Term.of(number)))));
+		assertThat(((Grid) reader.read(cells, Grid.class)).cells()).hasSize(3000);
+		Term colliding = Term.of(Map.of("cells", set(ElixirConversionTests::collidingTuple)));
+		assertThatRuntimeException().isThrownBy(() -> reader.read(colliding, Grid.class));
+	}
+
+	private static Term collidingTuple(int number) {
+		return TupleTerm.of(Term.of(number), Term.of(31 * (COLLIDING - number)));
+	}
+
+	private static Term set(IntFunction<Term> member) {
+		return Structs.of("MapSet", Map.of("map", keys(3000, member)));
+	}
+
+	private static MapTerm keys(int count, IntFunction<Term> key) {
+		Map<Term, Term> entries = new IdentityHashMap<>();
+		IntStream.range(0, count).forEach((number) -> entries.put(key.apply(number), Structs.NIL));
+		return MapTerm.of(entries);
+	}
+
 	private static Term write(GossipMessageConverter converter, Object value) {
 		return new ElixirWriter(converter).write(value, Use.BROADCAST);
 	}
@@ -111,6 +172,9 @@ class ElixirConversionTests {
 
 	record Plain(String homeURL, boolean isNew, char xAxis, float ratio, byte[] bytes, BigDecimal unitPrice,
 			Map<Integer, List<Term>> byNumber, Map<Term, String> byAtom, Map<String, Object> byText) {
+	}
+
+	record Grid(Set<List<Integer>> cells) {
 	}
 
 	record Texts(Status status, UUID id, Map<Status, Integer> counts) {

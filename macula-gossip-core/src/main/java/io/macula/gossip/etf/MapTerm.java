@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
@@ -92,21 +93,29 @@ public final class MapTerm implements Term {
 
 	@Override
 	public Object toJava() {
+		Object map = toMap(Term::toJava);
+		return (map != null) ? map : this;
+	}
+
+	/**
+	 * Return the entries as a Java map, or {@code null} if the keys do not allow that.
+	 */
+	@Nullable Object toMap(Function<Term, @Nullable Object> values) {
 		List<@Nullable Object> keys = new ArrayList<>(size());
 		for (Map.Entry<Term, Term> entry : this.entries) {
 			if (!isPlain(entry.getKey())) {
-				return this;
+				return null;
 			}
 			keys.add(entry.getKey().toJava());
 		}
 		if (!Keys.areFew(keys)) {
-			return this;
+			return null;
 		}
 		Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
 		for (int index = 0; index < keys.size(); index++) {
-			map.put(keys.get(index), this.entries.get(index).getValue().toJava());
+			map.put(keys.get(index), values.apply(this.entries.get(index).getValue()));
 		}
-		return (map.size() == size()) ? Collections.unmodifiableMap(map) : this;
+		return (map.size() == size()) ? Collections.unmodifiableMap(map) : null;
 	}
 
 	private static boolean isPlain(Term key) {

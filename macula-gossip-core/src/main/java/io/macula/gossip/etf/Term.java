@@ -149,7 +149,7 @@ public sealed interface Term permits AtomTerm, IntegerTerm, FloatTerm, BinaryTer
 			return ofList(list);
 		}
 		if (value instanceof Map<?, ?> map) {
-			return ofMap(map);
+			return Keys.toTerm(map, Term::of);
 		}
 		if (value instanceof BigDecimal) {
 			throw new IllegalArgumentException(
@@ -165,17 +165,6 @@ public sealed interface Term permits AtomTerm, IntegerTerm, FloatTerm, BinaryTer
 			elements.add(of(element));
 		}
 		return ListTerm.of(elements);
-	}
-
-	private static Term ofMap(Map<?, ?> map) {
-		MapTerm.Builder builder = new MapTerm.Builder(map.size());
-		for (Map.Entry<?, ?> entry : map.entrySet()) {
-			Term key = of(entry.getKey());
-			if (!builder.add(key, of(entry.getValue()))) {
-				throw new IllegalArgumentException("Two map keys convert to the same term " + key);
-			}
-		}
-		return builder.build();
 	}
 
 }

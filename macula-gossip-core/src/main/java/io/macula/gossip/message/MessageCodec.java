@@ -3,7 +3,6 @@ package io.macula.gossip.message;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,8 +10,8 @@ import java.util.Set;
 import io.macula.gossip.GossipMessage;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.etf.Keys;
 import io.macula.gossip.etf.ListTerm;
-import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.support.CheckingConverter;
 import io.macula.gossip.support.DeferredConverter;
@@ -72,14 +71,7 @@ public final class MessageCodec {
 			return ListTerm.of(elements);
 		}
 		if (value instanceof Map<?, ?> map) {
-			Map<Term, Term> terms = new LinkedHashMap<>();
-			map.forEach((key, element) -> {
-				Term term = plain(key);
-				if (terms.put(term, plain(element)) != null) {
-					throw new IllegalArgumentException("Two map keys convert to the same term " + term);
-				}
-			});
-			return MapTerm.of(terms);
+			return Keys.toTerm(map, this::plain);
 		}
 		if (value instanceof Character || value instanceof byte[]) {
 			return Kind.of(value).write(value);

@@ -4,7 +4,6 @@ import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -126,14 +125,7 @@ final class TypedWriter {
 
 	private Term map(Map<?, ?> map, int depth) {
 		checked(map.keySet());
-		Map<Term, Term> terms = new LinkedHashMap<>();
-		map.forEach((key, value) -> {
-			Term term = write(key, depth + 1);
-			if (terms.put(term, write(value, depth + 1)) != null) {
-				throw new IllegalArgumentException("Two map keys convert to the same term " + term.toString(100));
-			}
-		});
-		return MapTerm.of(terms);
+		return Keys.toTerm(map, (value) -> write(value, depth + 1));
 	}
 
 	private static <T extends Collection<?>> T checked(T keys) {
