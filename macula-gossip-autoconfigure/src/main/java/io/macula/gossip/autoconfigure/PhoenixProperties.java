@@ -13,25 +13,12 @@ public class PhoenixProperties {
 	 */
 	private @Nullable String pubsub;
 
-	/**
-	 * Pool size of that PubSub on the Elixir nodes.
-	 */
-	private int poolSize = 1;
-
 	public @Nullable String getPubsub() {
 		return this.pubsub;
 	}
 
 	public void setPubsub(@Nullable String pubsub) {
 		this.pubsub = pubsub;
-	}
-
-	public int getPoolSize() {
-		return this.poolSize;
-	}
-
-	public void setPoolSize(int poolSize) {
-		this.poolSize = poolSize;
 	}
 
 }

@@ -59,6 +59,8 @@ public final class GossipPhoenixPubSub
 
 	private final Subscriptions subscriptions;
 
+	private final PubSubPool pool;
+
 	private final PgScope scope;
 
 	private final BroadcastSender sender;
@@ -73,15 +75,16 @@ public final class GossipPhoenixPubSub
 
 	private volatile @Nullable Consumer<PhoenixMessage<Object>> recorder;
 
-	public GossipPhoenixPubSub(GossipClusterService cluster, String name, int poolSize, boolean nodesListed,
+	public GossipPhoenixPubSub(GossipClusterService cluster, String name, boolean nodesListed,
 			@Nullable GossipMessageConverter converter) {
 		SenderTrust trust = new SenderTrust(cluster);
 		this.cluster = cluster;
-		this.name = new PubSubName(name, poolSize);
+		this.name = new PubSubName(name);
 		this.writer = new ElixirWriter(converter);
 		this.reader = new ElixirReader(converter);
 		this.subscriptions = new Subscriptions(trust, this.statistics);
-		this.scope = new PgScope(cluster, trust, this::joinedGroups, this::synced);
+		this.pool = new PubSubPool(this.name, this.subscriptions);
+		this.scope = new PgScope(cluster, trust, this.pool, this::synced);
 		// Every pool has the first group, and using one group keeps the order
 		this.sender = new BroadcastSender(cluster, this.scope, this.name.group(1), this.statistics);
 		this.warnings = new PubSubWarnings(cluster, this.name, this.scope, nodesListed);
@@ -109,13 +112,6 @@ public final class GossipPhoenixPubSub
 				: ChannelPayload.json(this.writer.write(payload, Use.CHANNEL));
 		return send(new PhoenixMessage<>(topic, event, payload), Envelope.forChannel(topic, event, pushed),
 				CHANNEL_DISPATCHER);
-	}
-
-	/**
-	 * Phoenix sends every broadcast to each member of a group.
-	 */
-	private List<String> joinedGroups() {
-		return this.subscriptions.isEmpty() ? List.of() : this.name.groups();
 	}
 
 	private Term message(@Nullable String tag, @Nullable Object payload) {
@@ -192,7 +188,7 @@ public final class GossipPhoenixPubSub
 	}
 
 	private void start(GossipMessenger messenger) {
-		this.name.groups().forEach((group) -> messenger.register(group, this.subscriptions));
+		this.pool.start(messenger);
 		messenger.register(PgScope.NAME, this.scope);
 		this.scope.otherNodes().forEach(this.scope::discover);
 		ScheduledExecutorService timer = this.threads.timer("gossip-phoenix-");
@@ -217,7 +213,7 @@ public final class GossipPhoenixPubSub
 		this.threads.shutDown(timer);
 		this.cluster.getMessenger().unregister(PgScope.NAME);
 		this.scope.leave();
-		this.name.groups().forEach(this.cluster.getMessenger()::unregister);
+		this.pool.stop();
 		try {
 			this.subscriptions.awaitIdle(STOP_TIMEOUT);
 		}

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessage;
@@ -32,17 +31,17 @@ final class PgScope implements GossipMessageHandler {
 
 	static final String NAME = "Elixir.Phoenix.PubSub";
 
+	static final int MAX_GROUPS = 4096;
+
 	private static final AtomTerm DISCOVER = AtomTerm.of("discover");
 
 	private static final AtomTerm SYNC = AtomTerm.of("sync");
-
-	private static final int MAX_GROUPS = 1024;
 
 	private final GossipClusterService cluster;
 
 	private final SenderTrust trust;
 
-	private final Supplier<List<String>> ownGroups;
+	private final PubSubPool pool;
 
 	private final Runnable synced;
 
@@ -50,11 +49,11 @@ final class PgScope implements GossipMessageHandler {
 
 	private final Map<NodeName, Set<String>> groups = new ConcurrentHashMap<>();
 
-	PgScope(GossipClusterService cluster, SenderTrust trust, Supplier<List<String>> ownGroups, Runnable synced) {
+	PgScope(GossipClusterService cluster, SenderTrust trust, PubSubPool pool, Runnable synced) {
 		this.synced = synced;
 		this.cluster = cluster;
 		this.trust = trust;
-		this.ownGroups = ownGroups;
+		this.pool = pool;
 		this.timers = new DisconnectTimers(cluster);
 	}
 
@@ -73,7 +72,7 @@ final class PgScope implements GossipMessageHandler {
 	 * left.
 	 */
 	private synchronized void renewTimer(NodeName node) {
-		if (isBeamNode(node) && !this.ownGroups.get().isEmpty() && pid(NAME) != null) {
+		if (isBeamNode(node) && !this.pool.joinedGroups().isEmpty() && pid(NAME) != null) {
 			this.timers.renew(node);
 		}
 	}
@@ -82,7 +81,7 @@ final class PgScope implements GossipMessageHandler {
 	 * Keep the links when the rounds end. Called after this handler is unregistered.
 	 */
 	synchronized void leave() {
-		if (!this.ownGroups.get().isEmpty()) {
+		if (!this.pool.joinedGroups().isEmpty()) {
 			beamNodes().forEach(this.timers::cancel);
 		}
 	}
@@ -140,7 +139,14 @@ final class PgScope implements GossipMessageHandler {
 			}
 		}
 		else if (tuple.get(0).equals(SYNC) && tuple.size() > 2 && tuple.get(2) instanceof ListTerm joined) {
-			this.groups.put(node, names(joined));
+			Set<String> reported = names(joined);
+			if (!reported.equals(this.groups.put(node, reported)) && isBeamNode(node)) {
+				// No other node needs to know, because each broadcasts within its own
+				// pool
+				this.pool.include(reported);
+				renewTimer(node);
+				sync(node);
+			}
 			this.synced.run();
 		}
 		else if (isBeamNode(node)) {
@@ -153,7 +159,7 @@ final class PgScope implements GossipMessageHandler {
 	private void sync(NodeName node) {
 		Term scope = pid(NAME);
 		List<Term> joined = new ArrayList<>();
-		for (String group : this.ownGroups.get()) {
+		for (String group : this.pool.joinedGroups()) {
 			Term member = pid(group);
 			if (member != null) {
 				joined.add(TupleTerm.of(AtomTerm.of(group), ListTerm.of(member)));

@@ -3,7 +3,6 @@ package io.macula.gossip.beam;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -81,9 +80,7 @@ final class PubSubWarnings {
 	}
 
 	private List<String> wrongSettings() {
-		Map<NodeName, Set<String>> remote = new LinkedHashMap<>();
-		this.scope.beamNodes().forEach((node) -> remote.put(node, this.scope.groupsOf(node)));
-		return this.name.compare(remote);
+		return this.name.compare(this.scope.beamNodes().stream().map(this.scope::groupsOf).toList());
 	}
 
 	private List<String> missingNodes() {

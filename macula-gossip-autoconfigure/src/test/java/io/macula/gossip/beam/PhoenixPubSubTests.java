@@ -2,8 +2,10 @@ package io.macula.gossip.beam;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -52,16 +54,11 @@ class PhoenixPubSubTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2 })
-	void javaAndElixirShouldExchangeBroadcastsWhenPubSubPoolSizesMatch(int pool, CapturedOutput output)
-			throws Exception {
-		ApplicationContext jvm = join(pool, "macula.gossip.phoenix.pool-size=" + pool);
+	@ValueSource(ints = { 1, 4 })
+	void javaAndElixirShouldExchangeBroadcastsWithAnyPoolSize(int pool, CapturedOutput output) throws Exception {
+		ApplicationContext jvm = join(pool);
 		Listeners listeners = jvm.getBean(Listeners.class);
-		this.cluster
-			.eval("for i <- 1..40, do: spawn(fn -> Phoenix.PubSub.broadcast(MyApp.PubSub, \"orders\", %{id: i}) end)");
-		for (int i = 0; i < 40; i++) {
-			assertThat(listeners.next()).isInstanceOf(Order.class);
-		}
+		assertReceivesFromEveryProcess(listeners);
 		broadcast("orders", "%{id: \"not a number\"}");
 		broadcast("orders", "%{\"id\" => 7}");
 		assertThat(listeners.next()).isEqualTo(new Order(7, null, null));
@@ -78,6 +75,33 @@ class PhoenixPubSubTests {
 		assertThat(listeners.next()).isEqualTo(new PhoenixMessage<>("room:1", "new", new Order(9, null, null)));
 		assertSendsIdiomaticTerms(jvm.getBean(PhoenixPubSub.class));
 		assertThat(warnings(jvm)).isEmpty();
+	}
+
+	@Test
+	void whenThePoolSizeChangesInADeploymentShouldReceiveEveryBroadcastOnce() throws Exception {
+		ConfigurableApplicationContext jvm = join(2);
+		for (int pool : new int[] { 300, 3 }) {
+			this.cluster.killElixir();
+			startPubSub(jvm, pool);
+			assertReceivesFromEveryProcess(jvm.getBean(Listeners.class));
+		}
+		jvm.getBean(GossipPhoenixPubSub.class).stop();
+		this.cluster.await("Shell.members(3)", "[]");
+		jvm.getBean(GossipPhoenixPubSub.class).start();
+		this.cluster.await("Shell.members(3)", JOINED);
+		assertReceivesFromEveryProcess(jvm.getBean(Listeners.class));
+	}
+
+	/**
+	 * Phoenix chooses a group of the pool by the sender's pid.
+	 */
+	private void assertReceivesFromEveryProcess(Listeners listeners) throws InterruptedException {
+		this.cluster
+			.eval("for i <- 1..200, do: spawn(fn -> Phoenix.PubSub.broadcast(MyApp.PubSub, \"orders\", %{id: i}) end)");
+		Set<Object> received = new HashSet<>();
+		for (int i = 0; i < 200; i++) {
+			assertThat(listeners.next()).isInstanceOf(Order.class).matches(received::add, "is no duplicate");
+		}
 	}
 
 	private void assertSendsIdiomaticTerms(PhoenixPubSub pubSub) throws InterruptedException {
@@ -101,7 +125,6 @@ class PhoenixPubSubTests {
 		this.cluster.await("Shell.members()", JOINED);
 		this.cluster.killElixir();
 		startPubSub(jvm, 1);
-		this.cluster.await("Shell.members()", JOINED);
 		this.cluster.eval("{:ok, _} = :pg.start(:other); :pg.join(:other, :group, self())");
 		ApplicationContext other = this.cluster.start("b", Listeners.class);
 		Order order = new Order(3, new BigDecimal("0.10"), Instant.EPOCH);
@@ -132,21 +155,20 @@ class PhoenixPubSubTests {
 	}
 
 	@Test
-	void whenPubSubSettingsDifferFromElixirShouldWarn(CapturedOutput output) throws Exception {
-		ApplicationContext small = join(2);
+	void whenThePubSubNameDiffersFromElixirShouldWarn(CapturedOutput output) throws Exception {
+		ApplicationContext correct = join(2);
 		ApplicationContext typo = this.cluster.start("b", Listeners.class, "macula.gossip.phoenix.pubsub=MyApp.Pubsub");
 		this.cluster.connect(typo);
-		Awaitility.await().untilAsserted(() -> assertThat(output).contains("pool-size=2", "one of [MyApp.PubSub]"));
-		assertThat(warnings(small)).singleElement().asString().contains("misses broadcasts");
+		Awaitility.await().untilAsserted(() -> assertThat(output).contains("one of [MyApp.PubSub]"));
+		assertThat(warnings(correct)).isEmpty();
 		assertThat(warnings(typo)).singleElement().asString().contains("named MyApp.Pubsub");
 		this.cluster.start("c", Listeners.class, "macula.gossip.phoenix.pubsub=false");
 		assertThat(output).contains("receives nothing");
 	}
 
-	private ConfigurableApplicationContext join(int pool, String... properties) throws InterruptedException {
-		ConfigurableApplicationContext jvm = this.cluster.start("a", Listeners.class, properties);
+	private ConfigurableApplicationContext join(int pool) throws InterruptedException {
+		ConfigurableApplicationContext jvm = this.cluster.start("a", Listeners.class);
 		startPubSub(jvm, pool);
-		this.cluster.await("Shell.members()", JOINED);
 		return jvm;
 	}
 
@@ -158,6 +180,7 @@ class PhoenixPubSubTests {
 		this.cluster.startElixir();
 		this.cluster.connect(jvm);
 		this.cluster.eval("PubSubs.start_scope(); PubSubs.start(MyApp.PubSub, %d)".formatted(pool));
+		this.cluster.await("Shell.members(%d)".formatted(pool), JOINED);
 	}
 
 	private void broadcast(String topic, String message) throws InterruptedException {

@@ -15,7 +15,10 @@ end
 defmodule Shell do
   def next, do: (receive do message -> message after 10_000 -> :nothing end)
 
-  def members, do: for(pid <- :pg.get_members(Phoenix.PubSub, MyApp.PubSub.Adapter), node(pid) != node(), do: node(pid))
+  def members(number \\ 1) do
+    group = :"#{MyApp.PubSub.Adapter}#{if number > 1, do: "_#{number}"}"
+    for pid <- :pg.get_members(Phoenix.PubSub, group), node(pid) != node(), do: node(pid)
+  end
 end
 
 IO.puts("=> up")

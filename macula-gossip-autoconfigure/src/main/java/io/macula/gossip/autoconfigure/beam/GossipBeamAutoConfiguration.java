@@ -64,7 +64,7 @@ public final class GossipBeamAutoConfiguration {
 			LateBeans lateBeans) {
 		properties.requireLinks("phoenix.pubsub");
 		return new GossipPhoenixPubSub(cluster, Objects.requireNonNullElse(properties.getPhoenix().getPubsub(), ""),
-				properties.getPhoenix().getPoolSize(), !properties.getErlangNodes().isEmpty(), lateBeans.converter());
+				!properties.getErlangNodes().isEmpty(), lateBeans.converter());
 	}
 
 	@Bean
