@@ -32,7 +32,7 @@ class EpmdNeighbourTests {
 	private static final String NAMES = "exec 3<>/dev/tcp/10.78.0.1/4369; printf '\\x00\\x01n' >&3; timeout 10 cat <&3 2>/dev/null | tail -c +5";
 
 	@Test
-	void embeddedEpmdShouldServeAnUnrelatedErlangNodeAndLogAWarning() throws Exception {
+	void embeddedEpmdShouldServeAnUnrelatedErlangNodeAndLeaveItADaemon() throws Exception {
 		try (HostLan lan = new HostLan(2)) {
 			lan.run("plug", 1, 2);
 			lan.run("plug", 2, 2);
@@ -43,22 +43,28 @@ class EpmdNeighbourTests {
 				.untilAsserted(
 						() -> assertThat(lan.run("exec", 1, "bash", "-c", NAMES.replace("10.78.0.1", "127.0.0.1")))
 							.contains("name host at port"));
-			lan.start(1, "name=visible@10.77.0.1", "interfaces=eth0", "hidden=false").awaitUp("host@10.77.0.1");
+			JvmPeer visible = lan.start(1, "name=visible@10.77.0.1", "interfaces=eth0", "hidden=false");
+			visible.awaitUp("host@10.77.0.1");
 			assertThat(lan.run("exec", 2, "bash", "-c", NAMES)).isEmpty();
 
 			List<String> erl = new ArrayList<>(lan.command(1));
 			erl.addAll(List.of("erl", "-noshell", "-name", "rabbit@10.78.0.1", "-setcookie", "other", "-start_epmd",
 					"false", "-epmd_module", "erl_epmd"));
 			try (ChildProcess rabbit = new ChildProcess(new ProcessBuilder(erl))) {
-				Awaitility.await()
-					.atMost(Duration.ofSeconds(30))
-					.until(() -> logged(host, "'rabbit' registered", "epmd -daemon"));
-				assertThat(lan.run("exec", 2, "bash", "-c", NAMES)).contains("name rabbit at port");
+				awaitRabbitFromTheOtherHost(lan);
 				host.stop();
-				Awaitility.await().until(() -> logged(host, "is stopping", "[rabbit]", "embedded-epmd=false"));
-				assertThat(logged(host, "'visible' registered")).isFalse();
+				visible.stop();
+				Awaitility.await().until(() -> logged(host, "Started 'epmd -daemon'", "[rabbit]"));
+				awaitRabbitFromTheOtherHost(lan);
 			}
 		}
+	}
+
+	private static void awaitRabbitFromTheOtherHost(HostLan lan) {
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(30))
+			.ignoreExceptions()
+			.untilAsserted(() -> assertThat(lan.run("exec", 2, "bash", "-c", NAMES)).contains("name rabbit at port"));
 	}
 
 	private static boolean logged(JvmPeer node, String... texts) {

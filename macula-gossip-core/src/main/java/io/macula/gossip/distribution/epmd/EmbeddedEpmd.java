@@ -21,6 +21,7 @@ import io.macula.gossip.distribution.epmd.EpmdException.Reason;
 import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.net.QuietClose;
 import io.macula.gossip.support.LogText;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An in-process EPMD for hosts that do not run one (ERTS User's Guide, "Distribution
@@ -143,7 +144,15 @@ public final class EmbeddedEpmd implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		this.loop.stop();
+		close(null);
+	}
+
+	/**
+	 * Close as {@link #close()} does, and leave the port to a daemon if nodes of other
+	 * programs are registered.
+	 */
+	void close(@Nullable EpmdDaemon successor) {
+		this.loop.stop(successor);
 		try {
 			this.thread.join(CLOSE_MILLIS);
 		}

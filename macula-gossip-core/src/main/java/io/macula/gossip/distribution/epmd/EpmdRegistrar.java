@@ -281,9 +281,9 @@ public final class EpmdRegistrar implements AutoCloseable {
 		}
 	}
 
-	private static void close(@Nullable EmbeddedEpmd embedded) {
+	private void close(@Nullable EmbeddedEpmd embedded) {
 		if (embedded != null) {
-			embedded.close();
+			embedded.close(new EpmdDaemon("epmd", this.settings.port(), this.settings.bindAddresses()));
 		}
 	}
 

@@ -70,6 +70,8 @@ final class EpmdServerLoop implements Runnable {
 
 	private volatile boolean closed;
 
+	private volatile @Nullable EpmdDaemon successor;
+
 	/**
 	 * Allocated up front, because memory may be exhausted when it is needed.
 	 */
@@ -108,7 +110,7 @@ final class EpmdServerLoop implements Runnable {
 				serveReady();
 				closeOverdue();
 			}
-			this.registry.foreign().closing();
+			handOver();
 		}
 		catch (IOException | RuntimeException | Error ex) {
 			failed(ex);
@@ -140,8 +142,12 @@ final class EpmdServerLoop implements Runnable {
 
 	/**
 	 * Signal the loop to stop, without waiting. May be called from any thread.
+	 * @param successor the daemon to start if nodes of other programs are registered
 	 */
-	void stop() {
+	void stop(@Nullable EpmdDaemon successor) {
+		if (successor != null) {
+			this.successor = successor;
+		}
 		this.closed = true;
 		this.selector.wakeup();
 	}
@@ -311,11 +317,18 @@ final class EpmdServerLoop implements Runnable {
 	}
 
 	/**
-	 * Release the port before closing the registrations. A node that loses its
-	 * registration reconnects immediately, and takes over if nothing is listening.
+	 * The registrations stay open meanwhile. Otherwise another JVM node would take the
+	 * port, and could stop before the Erlang nodes have registered with it.
 	 */
-	private void closeAll() {
-		ThreadFaults.requireMemory();
+	private void handOver() {
+		EpmdDaemon successor = this.successor;
+		if (successor != null) {
+			releasePort();
+			this.registry.foreign().handOverTo(successor);
+		}
+	}
+
+	private void releasePort() {
 		this.listeners.forEach(QuietClose::close);
 		try {
 			this.selector.selectNow();
@@ -323,6 +336,15 @@ final class EpmdServerLoop implements Runnable {
 		catch (IOException ex) {
 			logger.debug("Failed to release the port immediately", ex);
 		}
+	}
+
+	/**
+	 * Release the port before closing the registrations. A node that loses its
+	 * registration reconnects immediately, and takes over if nothing is listening.
+	 */
+	private void closeAll() {
+		ThreadFaults.requireMemory();
+		releasePort();
 		for (SelectionKey key : this.selector.keys()) {
 			if (key.attachment() instanceof EpmdServerConnection connection) {
 				connection.close();

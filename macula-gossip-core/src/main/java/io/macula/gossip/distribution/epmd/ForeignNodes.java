@@ -1,24 +1,23 @@
 package io.macula.gossip.distribution.epmd;
 
+import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
+import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
  * Tracks the nodes of other programs that are registered with the embedded EPMD. They do
- * not expect an EPMD that stops with this application, so the operator is warned. Owned
- * by the server thread.
+ * not expect an EPMD that stops with this application, so they are left with a daemon.
+ * Owned by the server thread.
  */
 final class ForeignNodes {
 
 	private static final Log logger = LogFactory.getLog(EmbeddedEpmd.class);
 
-	/**
-	 * Tools such as {@code rabbitmqctl} register under a new name each time.
-	 */
 	private static final int WARNINGS_PER_MINUTE = 10;
 
 	private static final String FIX = "Run 'epmd -daemon' before this application starts, or set macula.gossip.distribution.embedded-epmd=false.";
@@ -37,8 +36,6 @@ final class ForeignNodes {
 
 	void registered(String name) {
 		this.names.add(name);
-		warn("The Erlang node '%s' registered with this application's embedded EPMD on port %d. It will not be reachable for new connections after this application stops. %s"
-			.formatted(name, this.port, FIX));
 	}
 
 	void unregistered(String name) {
@@ -54,11 +51,22 @@ final class ForeignNodes {
 			.formatted(command, this.port, FIX));
 	}
 
-	void closing() {
-		if (!this.names.isEmpty()) {
+	/**
+	 * Start the daemon if a node needs it. Called once the port is released.
+	 */
+	void handOverTo(EpmdDaemon daemon) {
+		if (this.names.isEmpty()) {
+			return;
+		}
+		String nodes = LogText.sanitize(this.names.toString());
+		try {
+			daemon.start();
+			logger.info("Started 'epmd -daemon' on port %d for the Erlang nodes %s".formatted(this.port, nodes));
+		}
+		catch (IOException ex) {
 			logger.warn(
-					"The embedded EPMD on port %d is stopping while the Erlang nodes %s are registered. They are not reachable for new connections until an EPMD runs again: run 'epmd -daemon' now. %s"
-						.formatted(this.port, this.names, FIX));
+					"Failed to start 'epmd -daemon' on port %d: %s. The Erlang nodes %s are not reachable for new connections until you run it. Put epmd on this application's PATH, or set macula.gossip.distribution.embedded-epmd=false."
+						.formatted(this.port, LogText.messageOf(ex), nodes));
 		}
 	}
 

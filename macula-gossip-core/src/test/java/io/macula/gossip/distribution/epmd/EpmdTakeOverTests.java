@@ -9,6 +9,7 @@ import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.testing.Beam;
 import io.macula.gossip.testing.BeamNode;
 import io.macula.gossip.testing.ChildProcess;
+import io.macula.gossip.testing.EpmdDaemons;
 import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.RequiresBeam;
 import org.awaitility.Awaitility;
@@ -16,8 +17,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
  * Tests for {@link EpmdRegistrar} with real processes. When the process that runs EPMD
@@ -102,6 +110,45 @@ class EpmdTakeOverTests {
 				epmd.kill();
 			}
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void whenTheJvmNodesStopShouldLeaveADaemonForAnErlangNode(boolean secondJvm) throws Exception {
+		try (EpmdRegistrar first = start("first");
+				BeamNode rabbit = BeamNode.start(Beam.awaitEpmd(this.settings.port()), "-name", "rabbit@127.0.0.1",
+						"-start_epmd", "false")) {
+			try (EpmdRegistrar second = secondJvm ? start("second") : first) {
+				Awaitility.await().until(() -> EpmdNames.at(this.settings.port()).size() == (secondJvm ? 3 : 2));
+				first.close();
+			}
+			Awaitility.await()
+				.untilAsserted(() -> assertThat(EpmdNames.at(this.settings.port())).containsOnlyKeys("rabbit"));
+			assertThat(EpmdDaemons.running()).isNotEmpty();
+		}
+	}
+
+	@Test
+	void whenOnlyJvmNodesAreRegisteredShouldStartNoDaemon() throws Exception {
+		try (EpmdRegistrar first = start("first")) {
+			assertThat(this.listener.next()).startsWith("registered ");
+			try (EpmdRegistration second = this.client.register(new EpmdNode("second", 2, true))) {
+				first.close();
+			}
+		}
+		assertThatIOException().isThrownBy(() -> EpmdNames.at(this.settings.port()));
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void whenEpmdIsNotInstalledShouldNameTheErlangNodeAndTheFix(CapturedOutput output) throws Exception {
+		try (EmbeddedEpmd embedded = EmbeddedEpmd.start(this.settings.port(), this.settings.bindAddresses(),
+				this.settings.scope(), this.settings.limits());
+				BeamNode rabbit = BeamNode.start(embedded.getPort(), "-name", "rabbit@127.0.0.1", "-start_epmd",
+						"false")) {
+			embedded.close(new EpmdDaemon("missing-epmd", embedded.getPort(), List.of()));
+		}
+		assertThat(output).contains("Failed to start 'epmd -daemon'", "[rabbit]", "PATH");
 	}
 
 	private EpmdRegistrar start(String name) {
