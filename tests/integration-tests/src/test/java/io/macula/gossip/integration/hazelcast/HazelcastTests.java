@@ -20,6 +20,7 @@ import io.macula.gossip.integration.fixture.Cluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,6 +100,7 @@ class HazelcastTests {
 	/**
 	 * A node of 0.8.0 sends this request to every application.
 	 */
+	@Tag("slow")
 	@ParameterizedTest
 	@CsvSource({ "billing, false", "orders, true" })
 	void memberWithTheDefaultClusterNameShouldAnswerOnlyItsOwnApplication(String application, boolean answered) {
@@ -114,6 +116,7 @@ class HazelcastTests {
 	/**
 	 * A node of 0.8.0 answers every application in this form.
 	 */
+	@Tag("slow")
 	@ParameterizedTest
 	@CsvSource({ "billing, 1", "orders, 2" })
 	void memberWithTheDefaultClusterNameShouldAskOnlyItsOwnApplication(String application, int members) {
