@@ -198,6 +198,11 @@
 									<artifactId>bc-fips</artifactId>
 									<version>2.1.3</version>
 								</artifactItem>
+								<artifactItem>
+									<groupId>org.conscrypt</groupId>
+									<artifactId>conscrypt-openjdk-uber</artifactId>
+									<version>2.5.2</version>
+								</artifactItem>
 							</artifactItems>
 						</configuration>
 					</execution>

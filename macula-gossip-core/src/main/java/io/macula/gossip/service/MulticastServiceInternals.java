@@ -93,6 +93,11 @@ final class MulticastServiceInternals implements ServiceInternals {
 	}
 
 	@Override
+	public boolean canLink() {
+		return this.settings.collaborators().encryption().problem() == null;
+	}
+
+	@Override
 	public boolean isOpening() {
 		return this.opening.getAsBoolean();
 	}

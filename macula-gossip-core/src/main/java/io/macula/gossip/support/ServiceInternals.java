@@ -52,6 +52,14 @@ public interface ServiceInternals {
 	}
 
 	/**
+	 * Return whether the node can link with JVM nodes. One that has to encrypt may be
+	 * unable to.
+	 */
+	default boolean canLink() {
+		return true;
+	}
+
+	/**
 	 * Return whether the node is running, but its first intervals have not begun.
 	 */
 	default boolean isOpening() {

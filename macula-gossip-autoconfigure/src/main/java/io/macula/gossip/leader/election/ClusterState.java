@@ -34,6 +34,12 @@ interface ClusterState {
 	boolean isOff();
 
 	/**
+	 * Return whether this node can link with the others. If not, it would lead beside
+	 * them.
+	 */
+	boolean canLink();
+
+	/**
 	 * Return whether nodes are discovered but not connected.
 	 */
 	boolean isConnecting();
@@ -82,7 +88,7 @@ interface ClusterState {
 	 *
 	 * @param self this node, or {@code null} if it takes no part
 	 * @param nodes the trusted nodes, including this one
-	 * @param ready whether this node accepts traffic
+	 * @param ready whether this node accepts traffic and can link
 	 */
 	record Inputs(@Nullable NodeName self, List<GossipNode> nodes, boolean ready) {
 

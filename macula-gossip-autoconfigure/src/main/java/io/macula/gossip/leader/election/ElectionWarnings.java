@@ -56,7 +56,7 @@ final class ElectionWarnings {
 		this.current = List.of();
 	}
 
-	void check(Election election, BooleanSupplier hasPeers, long now) {
+	void check(Election election, ClusterState cluster, long now) {
 		Set<NodeName> leaders = election.leaders(now).collect(Collectors.toCollection(TreeSet::new));
 		leadersAre(leaders, now);
 		// Some followers report the previous leader for a while
@@ -68,7 +68,7 @@ final class ElectionWarnings {
 		}
 		if (leaders.isEmpty() && now - this.since >= NO_LEADER.toNanos()) {
 			report("This application has had no leader for %d s, so its @LeaderOnly methods do not run: %s"
-				.formatted(NO_LEADER.toSeconds(), whyNoLeader(election, hasPeers)));
+				.formatted(NO_LEADER.toSeconds(), whyNoLeader(election, cluster)));
 		}
 	}
 
@@ -100,13 +100,16 @@ final class ElectionWarnings {
 		}
 	}
 
-	private String whyNoLeader(Election election, BooleanSupplier hasPeers) {
+	private String whyNoLeader(Election election, ClusterState cluster) {
+		if (!cluster.canLink()) {
+			return "this JVM cannot encrypt links, so the instance can neither find the leader nor lead. The health indicator and an earlier warning name the fix.";
+		}
 		List<NodeName> silent = election.unconfirmedPeers();
 		if (!silent.isEmpty()) {
 			return "%s do not respond to the election. Check their logs and load.".formatted(silent);
 		}
 		if (!election.hasListened()) {
-			return whyWaiting(hasPeers.getAsBoolean());
+			return whyWaiting(cluster.hasPeers());
 		}
 		if (election.reach() < this.minimumNodes) {
 			return "%d candidate(s) are connected, but macula.gossip.leader.minimum-nodes is %d. Start more instances, or lower the minimum."

@@ -21,7 +21,8 @@ record ServiceClusterState(GossipClusterService service, Runnable requestStep) i
 	@Override
 	public Inputs read() {
 		NodeName self = this.service.isRunning() ? this.service.getNodeName() : null;
-		return (self != null) ? new Inputs(self, this.service.getTrustedNodes(), this.service.isReady()) : Inputs.NONE;
+		return (self != null) ? new Inputs(self, this.service.getTrustedNodes(), this.service.isReady() && canLink())
+				: Inputs.NONE;
 	}
 
 	@Override
@@ -37,6 +38,11 @@ record ServiceClusterState(GossipClusterService service, Runnable requestStep) i
 	@Override
 	public boolean isOff() {
 		return !this.service.isAutoStartup() && !this.service.isRunning();
+	}
+
+	@Override
+	public boolean canLink() {
+		return internals().canLink();
 	}
 
 	@Override

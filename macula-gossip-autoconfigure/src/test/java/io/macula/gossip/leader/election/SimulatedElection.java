@@ -435,6 +435,11 @@ final class SimulatedElection {
 		}
 
 		@Override
+		public boolean canLink() {
+			return true;
+		}
+
+		@Override
 		public boolean isConnecting() {
 			if (this.candidate.hasTicket()) {
 				throw new AssertionError("A candidate that has a ticket must not scan the members");

@@ -6,7 +6,9 @@ import java.security.GeneralSecurityException;
 import java.security.Provider;
 import java.security.Security;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
@@ -150,9 +152,27 @@ public final class LinkEncryption {
 	}
 
 	private void report(Throwable failure) {
-		this.problem = "This JVM cannot encrypt links, so this node links with no %s: a TLS handshake with itself failed (%s). Set macula.gossip.distribution.ssl.bundle, or macula.gossip.distribution.encryption=off to accept links in clear. A custom runtime image needs the module jdk.crypto.ec."
-			.formatted(this.required ? "other, because encryption is 'required'" : "JVM node", failure);
+		Provider first = Security.getProviders()[0];
+		String fixes = isCausedBy(first,
+				failure) ? "The cause is the first security provider, %s. Register it after the JDK's providers, or set macula.gossip.distribution.encryption=off to accept links in clear.".formatted(first.getName()) : "Set macula.gossip.distribution.ssl.bundle, or macula.gossip.distribution.encryption=off to accept links in clear. A custom runtime image needs the module jdk.crypto.ec.";
+		this.problem = "This JVM cannot encrypt links, so this node links with no %s: a TLS handshake with itself failed (%s). %s"
+			.formatted(this.required ? "other, because encryption is 'required'" : "JVM node", failure, fixes);
 		logger.warn(this.problem);
+	}
+
+	/**
+	 * The JDK's TLS takes its algorithms from the first provider that has them. If that
+	 * fails in a class initializer, only the first thread to get there sees the cause.
+	 */
+	private static boolean isCausedBy(Provider provider, Throwable failure) {
+		Class<?> type = provider.getClass();
+		ClassLoader loader = type.getClassLoader();
+		if (loader == null || loader == ClassLoader.getPlatformClassLoader()) {
+			return false;
+		}
+		return failure instanceof LinkageError || Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+			.flatMap((cause) -> Stream.of(cause.getStackTrace()))
+			.anyMatch((frame) -> frame.getClassName().startsWith(type.getPackageName() + "."));
 	}
 
 	/**

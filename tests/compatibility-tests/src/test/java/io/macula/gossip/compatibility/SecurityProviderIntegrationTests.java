@@ -17,8 +17,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,7 +39,8 @@ class SecurityProviderIntegrationTests {
 	private static final Map<String, String> PROVIDERS = Map.of("bcprov-jdk18on",
 			"org.bouncycastle.jce.provider.BouncyCastleProvider", "bctls-jdk18on",
 			"org.bouncycastle.jsse.provider.BouncyCastleJsseProvider", "bc-fips",
-			"org.bouncycastle.jcajce.provider.BouncyCastleFipsProvider");
+			"org.bouncycastle.jcajce.provider.BouncyCastleFipsProvider", "conscrypt-openjdk-uber",
+			"org.conscrypt.OpenSSLProvider");
 
 	private static final Node.Cluster cluster = new Node.Cluster(true);
 
@@ -69,15 +72,44 @@ class SecurityProviderIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "Ed25519", "TLSv1.3" })
 	void nodeThatCannotEncryptShouldNotLinkAndBeDown(String disabled) throws Exception {
-		try (Node limited = start("", disabled, "-Dmanagement.endpoint.health.status.http-mapping.down=200")) {
+		try (Node limited = start("bcprov-jdk18on", disabled,
+				"-Dmanagement.endpoint.health.status.http-mapping.down=200")) {
 			limited.awaitStart();
 			Awaitility.await()
 				.untilAsserted(
 						() -> assertThat(limited.<List<String>>read(CLUSTER, "$.members[*].lastError")).asString()
 							.contains(CANNOT_ENCRYPT));
 			assertThat(limited.get("/actuator/health/gossip")).contains("DOWN", CANNOT_ENCRYPT, "encryption=off");
-			assertThat(limited.log()).contains(CANNOT_ENCRYPT).doesNotContain(" is up");
+			assertThat(limited.log()).contains(CANNOT_ENCRYPT).doesNotContain(" is up", "first security provider");
 			assertThat(limited.log() + ordinary.log()).doesNotContain("this node's secret");
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "conscrypt-openjdk-uber, SSLv3, 'first security provider, Conscrypt'", "'', TLSv1.3, ssl.bundle" })
+	@EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+	void nodeThatCannotEncryptShouldNotLead(String jars, String disabled, String advice) throws Exception {
+		try (Node limited = start(jars, disabled, "-Dmacula.gossip.leader.enabled=true",
+				"-Dspring.application.name=quotes")) {
+			Awaitility.await()
+				.atMost(Duration.ofMinutes(2))
+				.until(() -> limited.log().contains("has had no leader")
+						|| limited.log().contains("is now the leader"));
+			assertThat(limited.log()).contains(CANNOT_ENCRYPT, advice, "can neither find the leader nor lead")
+				.doesNotContain("is now the leader");
+		}
+	}
+
+	@Test
+	@EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+	void whenConscryptComesAfterTheJdksProvidersShouldEncryptLinks() throws Exception {
+		List<String> providers = Stream
+			.concat(Stream.of(Security.getProviders()).map(Provider::getName),
+					Stream.of("org.conscrypt.OpenSSLProvider"))
+			.toList();
+		try (Node node = start("conscrypt-openjdk-uber", providers, "SSLv3")) {
+			node.awaitLinkWith(ordinary);
+			assertThat(node.<Boolean>read(CLUSTER, "$.members[0].encrypted")).isTrue();
 		}
 	}
 
@@ -134,6 +166,11 @@ class SecurityProviderIntegrationTests {
 			.concat(Stream.of(jars.split(" ")).filter(PROVIDERS::containsKey).map(PROVIDERS::get),
 					Stream.of(Security.getProviders()).map(Provider::getName))
 			.toList();
+		return start(jars, providers, disabledAlgorithm, options);
+	}
+
+	private Node start(String jars, List<String> providers, String disabledAlgorithm, String... options)
+			throws IOException {
 		List<String> lines = new ArrayList<>(List.of("jdk.tls.disabledAlgorithms=" + disabledAlgorithm));
 		providers.forEach((provider) -> lines.add("security.provider." + lines.size() + "=" + provider));
 		List<String> all = new ArrayList<>(List.of(options));
