@@ -1,15 +1,21 @@
 package io.macula.gossip.leader.job;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.leader.LeaderOnly;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 
@@ -21,9 +27,19 @@ final class BypassedMethods {
 	private BypassedMethods() {
 	}
 
-	static void check(Class<?> type, Method method) {
+	/**
+	 * Fail if a method bypasses the proxy.
+	 * @param definition the bean's definition, if it has one
+	 */
+	static void check(Class<?> type, Method method, @Nullable BeanDefinition definition) {
 		String name = ClassUtils.getQualifiedMethodName(method, type);
-		if (isLifecycleCallback(type, method)) {
+		if (definition != null && isInferredDestroyMethod(type, method, definition)) {
+			throw new GossipConfigurationException("leader.enabled",
+					"@LeaderOnly has no effect when Spring calls %s as the bean's destroy method, on every instance."
+						.formatted(name),
+					"Rename the method, or declare the bean with @Bean(destroyMethod = \"\").");
+		}
+		if (isLifecycleCallback(type, method) || isDeclaredCallback(method, definition)) {
 			throw new GossipConfigurationException("leader.enabled",
 					"@LeaderOnly has no effect on the lifecycle callback %s, which would run on every instance."
 						.formatted(name),
@@ -52,6 +68,30 @@ final class BypassedMethods {
 				|| AnnotatedElementUtils.isAnnotated(method, "jakarta.annotation.PreDestroy")
 				|| (InitializingBean.class.isAssignableFrom(type) && isNamed(method, "afterPropertiesSet"))
 				|| (DisposableBean.class.isAssignableFrom(type) && isNamed(method, "destroy"));
+	}
+
+	private static boolean isDeclaredCallback(Method method, @Nullable BeanDefinition definition) {
+		return definition instanceof AbstractBeanDefinition bean
+				&& Stream.of(bean.getInitMethodNames(), bean.isPrototype() ? null : bean.getDestroyMethodNames())
+					.filter(Objects::nonNull)
+					.flatMap(Stream::of)
+					.anyMatch((name) -> isNamed(method, name));
+	}
+
+	/**
+	 * Follows Spring's {@code DisposableBeanAdapter}.
+	 */
+	private static boolean isInferredDestroyMethod(Class<?> type, Method method, BeanDefinition definition) {
+		String declared = definition.getDestroyMethodName();
+		boolean infers = AbstractBeanDefinition.INFER_METHOD.equals(declared)
+				|| (declared == null && AutoCloseable.class.isAssignableFrom(type));
+		return infers && !definition.isPrototype() && !DisposableBean.class.isAssignableFrom(type)
+				&& Modifier.isPublic(method.getModifiers())
+				&& isNamed(method, hasPublicClose(type) ? "close" : "shutdown");
+	}
+
+	private static boolean hasPublicClose(Class<?> type) {
+		return Stream.of(type.getMethods()).anyMatch((method) -> isNamed(method, "close"));
 	}
 
 	private static boolean isNamed(Method method, String name) {

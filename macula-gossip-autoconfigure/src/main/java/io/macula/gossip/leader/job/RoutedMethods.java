@@ -17,8 +17,10 @@ import org.springframework.util.ClassUtils;
  */
 final class RoutedMethods {
 
-	/** It marks the listeners of JMS, Kafka, RabbitMQ and Pulsar. */
-	private static final String MESSAGE_MAPPING = "org.springframework.messaging.handler.annotation.MessageMapping";
+	/** The first marks the listeners of JMS, Kafka, RabbitMQ and Pulsar. */
+	private static final List<String> BROKER_LISTENERS = List.of(
+			"org.springframework.messaging.handler.annotation.MessageMapping",
+			"io.awspring.cloud.sqs.annotation.SqsListener");
 
 	private static final List<String> REQUEST_MAPPINGS = List.of(
 			"org.springframework.web.bind.annotation.RequestMapping",
@@ -29,7 +31,7 @@ final class RoutedMethods {
 
 	static void check(String job, Method method) {
 		MergedAnnotations annotations = MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
-		if (annotations.isPresent(MESSAGE_MAPPING) || implementsMessageListener(method)) {
+		if (BROKER_LISTENERS.stream().anyMatch(annotations::isPresent) || implementsMessageListener(method)) {
 			throw refusal(job, "consumes its messages and drops them",
 					"For a queue, start and stop the listener's container on the leadership events, as in the manual's recipe (docs/leader.md). If every instance gets each message, test Leadership.isLeader() in the method.");
 		}
@@ -47,7 +49,8 @@ final class RoutedMethods {
 		return method.getName().equals("onMessage")
 				&& ClassUtils.getAllInterfacesForClassAsSet(method.getDeclaringClass())
 					.stream()
-					.anyMatch((type) -> type.getName().matches("(jakarta|org\\.springframework)\\..*MessageListener"));
+					.anyMatch((type) -> type.getName()
+						.matches("(jakarta|org\\.springframework|io\\.awspring)\\..*MessageListener"));
 	}
 
 	private static GossipConfigurationException refusal(String job, String loss, String fix) {

@@ -2,6 +2,7 @@ package io.macula.gossip.contract.job;
 
 import java.util.stream.Stream;
 
+import io.awspring.cloud.sqs.annotation.SqsListener;
 import io.macula.gossip.GossipHandler;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.NodeDownEvent;
@@ -14,10 +15,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
 import org.springframework.messaging.handler.annotation.MessageMapping;
 import org.springframework.util.StringUtils;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -44,7 +47,10 @@ class RefusedJobContractTests {
 		return Stream.of(Arguments.of(Listening.class, "container"), Arguments.of(Serving.class, "isLeader()"),
 				Arguments.of(Exchanging.class, "isLeader()"), Arguments.of(Handling.class, "getLeader()"),
 				Arguments.of(Constructing.class, "ApplicationReadyEvent"),
-				Arguments.of(Observing.class, "@EventListener"));
+				Arguments.of(Observing.class, "@EventListener"), Arguments.of(Queueing.class, "container"),
+				Arguments.of(Initializing.class, "ApplicationReadyEvent"),
+				Arguments.of(Destroying.class, "remove @LeaderOnly"), Arguments.of(Closing.class, "destroyMethod"),
+				Arguments.of(AutoClosing.class, "destroyMethod"));
 	}
 
 	@ParameterizedTest
@@ -52,9 +58,18 @@ class RefusedJobContractTests {
 	void methodThatCannotBeLeaderOnlyShouldBeRefused(Class<?> bean, String fix, CapturedOutput output) {
 		assertThatException().isThrownBy(() -> this.cluster.start(Shop.class, (beans) -> beans.registerBean(bean),
 				"macula.gossip.leader.enabled=true"));
-		assertThat(output).contains("APPLICATION FAILED TO START", bean.getSimpleName(), fix);
+		assertThat(output).contains("APPLICATION FAILED TO START", fix).containsAnyOf(bean.getSimpleName(), "Ledger");
 		assertThat(this.cluster.start(Shop.class, (beans) -> beans.registerBean(bean), "macula.gossip.standalone=true")
 			.isRunning()).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Ledger.class, NotClosing.class })
+	void methodThatOnlyResemblesAMistakeShouldStart(Class<?> bean) {
+		assertThat(
+				this.cluster.start(Shop.class, (beans) -> beans.registerBean(bean), "macula.gossip.leader.enabled=true")
+					.isRunning())
+			.isTrue();
 	}
 
 	@Test
@@ -114,6 +129,67 @@ class RefusedJobContractTests {
 		@LeaderOnly
 		@PostConstruct
 		void run() {
+		}
+
+	}
+
+	static class Queueing {
+
+		@LeaderOnly
+		@SqsListener("orders")
+		void run(String order) {
+		}
+
+	}
+
+	static class Ledger {
+
+		@LeaderOnly
+		public void open() {
+		}
+
+		@LeaderOnly
+		public void close() {
+		}
+
+	}
+
+	static class Initializing {
+
+		@Bean(initMethod = "open", destroyMethod = "")
+		Ledger ledger() {
+			return new Ledger();
+		}
+
+	}
+
+	static class Destroying {
+
+		@Bean(destroyMethod = "open")
+		Ledger ledger() {
+			return new Ledger();
+		}
+
+	}
+
+	static class Closing {
+
+		@Bean
+		Ledger ledger() {
+			return new Ledger();
+		}
+
+	}
+
+	static class AutoClosing extends Ledger implements AutoCloseable {
+
+	}
+
+	static class NotClosing {
+
+		@Bean(destroyMethod = "")
+		Ledger ledger() {
+			return new Ledger();
 		}
 
 	}
