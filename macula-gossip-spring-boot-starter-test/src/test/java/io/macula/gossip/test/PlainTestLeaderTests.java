@@ -1,15 +1,20 @@
 package io.macula.gossip.test;
 
 import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.leader.job.LeaderOnlyPostProcessor;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,18 +26,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PlainTestLeaderTests {
 
 	@Test
-	void whenALeaderOnlyMethodIsSkippedShouldLogOnceHowToRunItInTests(@Autowired Application application,
-			CapturedOutput output) {
+	void whenALeaderOnlyMethodIsSkippedShouldWarnOnceHowToRunItInTests(@Autowired Application application,
+			@Autowired LeaderOnlyPostProcessor jobs, CapturedOutput output) {
+		Awaitility.await().until(() -> jobs.skippedRuns() >= 5);
+		assertThat(output).as("Spring's own calls cause no warning")
+			.contains("the node is not started")
+			.doesNotContain("WARN");
 		application.report();
 		application.report();
-		assertThat(output.getOut()).containsOnlyOnce("@AutoConfigureTestGossip")
-			.containsOnlyOnce("macula.gossip.standalone=true")
-			.contains("grantLeadership()");
+		assertThat(output.getOut().lines()).filteredOn((line) -> line.contains("WARN"))
+			.singleElement()
+			.asString()
+			.contains("report()", "@AutoConfigureTestGossip", "macula.gossip.standalone=true", "grantLeadership()");
 	}
 
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
-	static class Application {
+	@EnableScheduling
+	static class Application implements CommandLineRunner {
+
+		@Override
+		@LeaderOnly
+		public void run(String... arguments) {
+			throw new IllegalStateException("not the leader");
+		}
+
+		@LeaderOnly
+		@Scheduled(fixedRate = 10)
+		void poll() {
+			throw new IllegalStateException("not the leader");
+		}
 
 		@LeaderOnly
 		void report() {

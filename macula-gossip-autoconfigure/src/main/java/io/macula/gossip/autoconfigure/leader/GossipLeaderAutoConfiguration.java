@@ -33,7 +33,7 @@ import io.macula.gossip.support.Standalone;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.ExitCodeGenerator;
+import org.springframework.boot.ExitCodeExceptionMapper;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -45,6 +45,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.integration.leader.event.OnGrantedEvent;
 
@@ -107,19 +108,11 @@ public final class GossipLeaderAutoConfiguration {
 			return new LeaderShutdown(leadership::getIfUnique, jobs.runningJobs());
 		}
 
-		/**
-		 * {@code SpringApplication.exit} asks this before it closes the context. Only a
-		 * command-line application calls that from its main thread. A runner that does so
-		 * keeps the instance from becoming ready, and so from leading.
-		 */
 		@Bean(defaultCandidate = false)
-		ExitCodeGenerator gossipStartUpTasks(LeaderOnlyPostProcessor jobs, GossipClusterService cluster) {
-			return () -> {
-				if (Thread.currentThread().getName().equals("main") && cluster.isReady()) {
-					jobs.awaitStartUpTasks();
-				}
-				return 0;
-			};
+		@Lazy(false)
+		StartUpExitCode gossipStartUpTasks(LeaderOnlyPostProcessor jobs, GossipClusterService cluster,
+				ObjectProvider<ExitCodeExceptionMapper> mappers) {
+			return new StartUpExitCode(jobs, cluster, mappers);
 		}
 
 		@Bean

@@ -75,6 +75,8 @@ final class Candidate {
 
 	private long steppedAt;
 
+	private boolean callsHeldElsewhere;
+
 	private boolean settled;
 
 	private @Nullable Long firstSettledAt;
@@ -128,8 +130,12 @@ final class Candidate {
 		Election election = (view != null) ? elect(view, active, now) : null;
 		this.election = election;
 		if (view != null && election != null) {
-			this.confirmations.check(election, now);
 			this.cutOffCheck.step(election, view.cluster(), now);
+			// The others must not rely on an instance that is about to leave
+			boolean leaving = (!active || view.closing()) && !election.claim().hasTicket();
+			reportIf(this.jobs.setHoldingCalls(this.cutOffCheck.isHoldingCalls() && !leaving));
+			this.callsHeldElsewhere = election.claims().anyMatch((entry) -> entry.getValue().jobs().holdingCalls());
+			this.confirmations.check(election, now);
 			this.warnings.reportRivals(election, view.cluster()::hasPeers);
 		}
 		else {
@@ -137,7 +143,7 @@ final class Candidate {
 		}
 		this.log.leaderIs((election != null) ? election.leader(now) : null);
 		if (view != null && election != null && active) {
-			this.warnings.check(election, view.cluster()::hasPeers, now);
+			this.warnings.check(election, view.cluster(), now);
 			this.missedRunTracker.check(election, now);
 		}
 		else {
@@ -271,8 +277,16 @@ final class Candidate {
 		}
 	}
 
-	CompletableFuture<Boolean> awaitOtherLeader(long now) {
-		return this.confirmations.request(this.election, now);
+	CompletableFuture<Boolean> awaitOtherLeader(boolean silent, long now) {
+		return this.confirmations.request(this.election, silent ? this.cutOffCheck.latestAnswer() : null, now);
+	}
+
+	/**
+	 * Return whether another instance held its calls for silent nodes when this one last
+	 * took part.
+	 */
+	boolean areCallsHeldElsewhere() {
+		return this.callsHeldElsewhere;
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 import io.macula.gossip.NodeName;
 import org.apache.commons.logging.Log;
@@ -60,6 +61,18 @@ final class CutOffCheck {
 		return question <= this.answered;
 	}
 
+	/**
+	 * Return what tells whether the questions so far have been answered.
+	 */
+	BooleanSupplier latestAnswer() {
+		long question = this.asked;
+		return () -> question <= this.answered;
+	}
+
+	boolean isHoldingCalls() {
+		return this.cutOffAt != null && this.asked > this.answered;
+	}
+
 	List<String> warnings() {
 		return this.warnings;
 	}
@@ -87,7 +100,7 @@ final class CutOffCheck {
 			return;
 		}
 		this.warnings = List.of();
-		boolean needed = !this.before.isEmpty() || (this.asked > this.answered && election.isLeader(now));
+		boolean needed = !this.before.isEmpty() || this.asked > this.answered;
 		if (!needed || (this.cutOffAt != null && now - this.cutOffAt < this.recovery.toNanos())) {
 			return;
 		}

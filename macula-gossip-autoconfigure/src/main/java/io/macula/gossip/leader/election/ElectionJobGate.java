@@ -42,9 +42,6 @@ final class ElectionJobGate implements JobGate {
 		synchronized (this.runner) {
 			this.runner.awaitPauseCheck();
 			if (!this.candidate.begin(job, this.leader.getAsBoolean(), cron, this.loop.now())) {
-				if (this.loop.isNodeOff()) {
-					this.candidate.missedRunTracker().notStarted(job);
-				}
 				return false;
 			}
 			this.runner.jobBegun(job);
@@ -56,6 +53,11 @@ final class ElectionJobGate implements JobGate {
 	@Override
 	public boolean isElectedIn(String cluster) {
 		return Objects.equals(cluster, this.runner.clusterName());
+	}
+
+	@Override
+	public boolean isNodeOff() {
+		return this.loop.isNodeOff();
 	}
 
 	@Override
@@ -118,13 +120,20 @@ final class ElectionJobGate implements JobGate {
 	}
 
 	@Override
-	public @Nullable CompletableFuture<Boolean> awaitOtherLeader() {
+	public @Nullable CompletableFuture<Boolean> awaitOtherLeader(boolean silent) {
 		CompletableFuture<Boolean> confirmation;
 		synchronized (this.runner) {
-			confirmation = this.loop.mayComeToLead() ? this.candidate.awaitOtherLeader(this.loop.now()) : null;
+			confirmation = this.loop.mayComeToLead() ? this.candidate.awaitOtherLeader(silent, this.loop.now()) : null;
 		}
 		this.runner.sendClaims();
 		return confirmation;
+	}
+
+	@Override
+	public boolean areCallsHeldElsewhere() {
+		synchronized (this.runner) {
+			return this.candidate.areCallsHeldElsewhere();
+		}
 	}
 
 	@Override

@@ -30,7 +30,8 @@ final class JobExchange {
 	 * other node starts one, and a report at each run would load the network.
 	 */
 	JobReport reportFor(Peer peer, boolean leader) {
-		return new JobReport(peer.startedJobs, leader ? Set.of() : this.jobs.running(), this.jobs.inventory());
+		return new JobReport(peer.startedJobs, leader ? Set.of() : this.jobs.running(), this.jobs.inventory(),
+				this.jobs.isHoldingCalls());
 	}
 
 	/**

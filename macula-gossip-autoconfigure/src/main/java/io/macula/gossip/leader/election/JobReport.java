@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.BinaryTerm;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
@@ -17,10 +18,13 @@ import org.jspecify.annotations.Nullable;
  * @param started the jobs that it has started since the two were linked
  * @param running the jobs that it still runs although it no longer leads
  * @param inventory its jobs
+ * @param holdingCalls whether it holds its calls for silent nodes, because it may be cut
+ * off
  */
-record JobReport(Set<String> started, Set<String> running, JobInventory inventory) {
+record JobReport(Set<String> started, Set<String> running, JobInventory inventory, boolean holdingCalls) {
 
-	static final JobReport EMPTY = new JobReport(Set.of(), Set.of(), new JobInventory(Set.of(), Map.of(), Set.of()));
+	static final JobReport EMPTY = new JobReport(Set.of(), Set.of(), new JobInventory(Set.of(), Map.of(), Set.of()),
+			false);
 
 	/**
 	 * Maximum number of jobs that are read from other nodes.
@@ -33,7 +37,8 @@ record JobReport(Set<String> started, Set<String> running, JobInventory inventor
 	}
 
 	Term toTerm() {
-		return TupleTerm.of(toTerm(this.started), toTerm(this.running), this.inventory.toTerm());
+		return TupleTerm.of(toTerm(this.started), toTerm(this.running), this.inventory.toTerm(),
+				Term.of(this.holdingCalls));
 	}
 
 	static Term toTerm(Set<String> jobs) {
@@ -45,7 +50,10 @@ record JobReport(Set<String> started, Set<String> running, JobInventory inventor
 			return null;
 		}
 		JobInventory inventory = JobInventory.read(tuple.get(2));
-		return (inventory != null) ? new JobReport(names(tuple.get(0)), names(tuple.get(1)), inventory) : null;
+		// The baseline sends three elements
+		boolean holdingCalls = tuple.size() > 3 && AtomTerm.TRUE.equals(tuple.get(3));
+		return (inventory != null) ? new JobReport(names(tuple.get(0)), names(tuple.get(1)), inventory, holdingCalls)
+				: null;
 	}
 
 	static Set<String> names(Term term) {

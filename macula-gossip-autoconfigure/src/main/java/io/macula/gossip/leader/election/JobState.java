@@ -28,6 +28,8 @@ final class JobState {
 
 	private final CronRuns cronRuns = new CronRuns();
 
+	private boolean holdingCalls;
+
 	/**
 	 * Add a job, and return whether that changed anything.
 	 */
@@ -78,6 +80,20 @@ final class JobState {
 
 	boolean wasLeftRunning(String job) {
 		return this.leftRunning.containsKey(job);
+	}
+
+	boolean isHoldingCalls() {
+		return this.holdingCalls;
+	}
+
+	/**
+	 * Set whether this instance holds its calls for silent nodes, and return whether that
+	 * is a change.
+	 */
+	boolean setHoldingCalls(boolean holding) {
+		boolean changed = holding != this.holdingCalls;
+		this.holdingCalls = holding;
+		return changed;
 	}
 
 	void received(JobReport report) {

@@ -57,8 +57,6 @@ final class MissedRunTracker {
 
 	private boolean warned;
 
-	private boolean notStartedLogged;
-
 	private volatile List<String> current = List.of();
 
 	MissedRunTracker(JobState jobs, Log logger) {
@@ -78,15 +76,6 @@ final class MissedRunTracker {
 	void started(String job) {
 		this.lostCalls.started(job);
 		this.startUpTasksRun.put(job, true);
-	}
-
-	void notStarted(String job) {
-		if (!this.notStartedLogged) {
-			this.notStartedLogged = true;
-			this.logger.info(
-					"Skipping %s and other @LeaderOnly methods, because the node is not started. To run them in a test, set macula.gossip.standalone=true, or add @AutoConfigureTestGossip and call GossipTestNetwork.grantLeadership()."
-						.formatted(job));
-		}
 	}
 
 	void lost(String job, boolean shared, long now) {

@@ -6,6 +6,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 import io.macula.gossip.NodeDownEvent;
@@ -52,13 +53,16 @@ public final class JobCalls {
 
 	private final LeaderJobs jobs;
 
+	private final NodeOffHint nodeOffHint = new NodeOffHint();
+
 	private final KeepAlive keepAlive;
 
 	private final ConfigurableApplicationContext context;
 
 	private final JobStatistics statistics;
 
-	JobCalls(ConfigurableApplicationContext context, JobStatistics statistics, RunningJobs running) {
+	JobCalls(ConfigurableApplicationContext context, JobStatistics statistics, RunningJobs running,
+			ToIntFunction<Throwable> exitCodes) {
 		this.running = running;
 		this.statistics = statistics;
 		BeanFactory beans = context.getBeanFactory();
@@ -73,7 +77,7 @@ public final class JobCalls {
 		}), this.catchUps::execute, new RetryingExecutor(this.listeners), logger);
 		// Only SpringApplication makes a context ready, without which it never leads
 		boolean application = context.containsLocalBean("springApplicationArguments");
-		this.keepAlive = new KeepAlive(() -> application && this.jobs.owesStartUpTasks());
+		this.keepAlive = new KeepAlive(() -> application && this.jobs.owesStartUpTasks(), exitCodes);
 		// Calls that remain at shutdown are reported
 		this.listeners.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
 	}
@@ -140,8 +144,8 @@ public final class JobCalls {
 		return begun;
 	}
 
-	void awaitStartUpTasks() {
-		this.keepAlive.awaitBeforeExit();
+	KeepAlive keepAlive() {
+		return this.keepAlive;
 	}
 
 	private @Nullable Object invokeOrHold(Job job, Caller caller, ProxyMethodInvocation call, NodeDown down)
@@ -161,7 +165,13 @@ public final class JobCalls {
 
 	private @Nullable Object invoke(Job job, Caller caller, ProxyMethodInvocation call, BooleanSupplier begin)
 			throws Throwable {
-		return JobFrame.run(() -> proceed(job, caller, call, begin));
+		return JobFrame.run(() -> proceed(job, caller, call, () -> {
+			boolean begun = begin.getAsBoolean();
+			if (!begun && this.jobs.isNodeOff()) {
+				this.nodeOffHint.skipped(job, caller.isDirect() && SchedulerCall.isByCode(call));
+			}
+			return begun;
+		}));
 	}
 
 	private @Nullable Object proceed(Job job, Caller caller, ProxyMethodInvocation call, BooleanSupplier begin)
@@ -237,8 +247,20 @@ public final class JobCalls {
 		FirstRun firstRun = job.firstRun();
 		if (job.reactive() == null && firstRun != null && firstRun.scheduled()) {
 			this.scheduling.get().observedCall(call.getProxy(), call.getMethod()).run();
-			return;
 		}
+		else if (firstRun != null && !firstRun.scheduled()) {
+			this.keepAlive.runTask(() -> callAgain(job, call));
+		}
+		else {
+			callAgain(job, call);
+		}
+	}
+
+	/**
+	 * Make a call, and log its failure.
+	 * @return what it has thrown, or {@code null}
+	 */
+	private @Nullable Throwable callAgain(Job job, ProxyMethodInvocation call) {
 		try {
 			ReflectionUtils.makeAccessible(call.getMethod());
 			ReactiveMethod reactive = ReactiveMethod.of(call.getMethod()).orElse(null);
@@ -249,9 +271,12 @@ public final class JobCalls {
 			else {
 				call.getMethod().invoke(call.getProxy(), call.getArguments());
 			}
+			return null;
 		}
 		catch (ReflectiveOperationException ex) {
-			failed(job, Objects.requireNonNullElse(ex.getCause(), ex));
+			Throwable failure = Objects.requireNonNullElse(ex.getCause(), ex);
+			failed(job, failure);
+			return failure;
 		}
 	}
 

@@ -38,6 +38,13 @@ public interface JobGate {
 	}
 
 	/**
+	 * Return whether the node neither runs nor will start by itself, as in a test.
+	 */
+	default boolean isNodeOff() {
+		return false;
+	}
+
+	/**
 	 * If the leader's link has just closed, wait until it is known whether the leader has
 	 * ended.
 	 */
@@ -89,11 +96,20 @@ public interface JobGate {
 
 	/**
 	 * Wait for another instance to confirm, after this call, that it leads.
+	 * @param silent whether the reason is a silent node. Both instances must then be sure
+	 * that they are not cut off.
 	 * @return completes with whether that instance can be relied on for what has just
 	 * happened; {@code null} if this instance will not come to lead
 	 */
-	default @Nullable CompletableFuture<Boolean> awaitOtherLeader() {
+	default @Nullable CompletableFuture<Boolean> awaitOtherLeader(boolean silent) {
 		return null;
+	}
+
+	/**
+	 * Return whether an instance that stays holds its calls for the silent nodes too.
+	 */
+	default boolean areCallsHeldElsewhere() {
+		return false;
 	}
 
 	/**

@@ -88,6 +88,10 @@ public final class LeaderJobs {
 		return this.reachChecks.departure(this.gate.get(), job, event);
 	}
 
+	boolean isNodeOff() {
+		return this.gate.get().isNodeOff();
+	}
+
 	boolean isElectedIn(String cluster) {
 		return this.gate.get().isElectedIn(cluster);
 	}
@@ -229,7 +233,7 @@ public final class LeaderJobs {
 		ListenerMethod listener = job.listener();
 		NodeDownCalls queue = this.nodeDowns.computeIfAbsent((listener != null && listener.async()) ? job.name() : "",
 				(key) -> new NodeDownCalls(this.gate, this.listeners, this.logger));
-		if (down.certain().getAsBoolean() && (!ordered || queue.isIdle()) && this.gate.get().begin(job.name(), false)) {
+		if (down.isCertain() && (!ordered || queue.isIdle()) && this.gate.get().begin(job.name(), false)) {
 			return true;
 		}
 		this.skipped.increment();

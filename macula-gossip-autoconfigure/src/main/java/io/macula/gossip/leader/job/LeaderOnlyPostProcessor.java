@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
@@ -37,6 +38,8 @@ import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -75,6 +78,8 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 
 	/** Whether Spring has passed a bean to this post-processor. */
 	private final AtomicBoolean registered = new AtomicBoolean();
+
+	private volatile ToIntFunction<Throwable> exitCodes = (failure) -> 1;
 
 	private volatile boolean instantiated;
 
@@ -170,8 +175,25 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	public void awaitStartUpTasks() {
 		JobCalls calls = this.calls;
 		if (calls != null) {
-			calls.awaitStartUpTasks();
+			calls.keepAlive().awaitBeforeExit();
 		}
+	}
+
+	/**
+	 * Return the exit code of the first start-up task that has failed.
+	 * @return 0 if none has
+	 */
+	public int exitCode() {
+		JobCalls calls = this.calls;
+		return (calls != null) ? calls.keepAlive().exitCode() : 0;
+	}
+
+	/**
+	 * Set the exit code for the failure of a start-up task.
+	 * @param exitCodes returns a code other than 0
+	 */
+	public void mapFailuresWith(ToIntFunction<Throwable> exitCodes) {
+		this.exitCodes = exitCodes;
 	}
 
 	@Override
@@ -185,7 +207,8 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	private synchronized JobCalls calls() {
 		JobCalls calls = this.calls;
 		if (calls == null) {
-			calls = new JobCalls(this.context, this.statistics, this.running);
+			calls = new JobCalls(this.context, this.statistics, this.running,
+					(failure) -> this.exitCodes.applyAsInt(failure));
 			this.calls = calls;
 		}
 		return calls;
@@ -229,7 +252,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 				Job job = jobs.computeIfAbsent(specific,
 						(key) -> new Job(beanName, key, this.context.getBeanFactory()));
 				if (!standalone) {
-					BypassedMethods.check(type, method);
+					BypassedMethods.check(type, method, definitionOf(name));
 					RoutedMethods.check(job.name(), specific);
 				}
 				// A meter that exists from the start shows a job that never succeeds
@@ -256,6 +279,13 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 			advised.replaceAdvisor(shared, advisorFor(beanName, jobs));
 		}
 		return result;
+	}
+
+	private @Nullable BeanDefinition definitionOf(String bean) {
+		ConfigurableListableBeanFactory beans = this.context.getBeanFactory();
+		BeanDefinition definition = beans.containsBeanDefinition(bean) ? beans.getMergedBeanDefinition(bean) : null;
+		// The product of a factory bean gets no callbacks
+		return (definition != null && !beans.isFactoryBean(bean)) ? definition : null;
 	}
 
 	private void check(Class<?> type, Method method) {

@@ -48,7 +48,7 @@ record ListenerMethod(boolean impliesNodeDown, boolean async) {
 		if (arguments.length > 0 && arguments[0] instanceof NodeDownEvent event) {
 			return NodeDown.of(event);
 		}
-		return this.impliesNodeDown ? new NodeDown(null, () -> false, () -> true) : null;
+		return this.impliesNodeDown ? new NodeDown(null, () -> false, null) : null;
 	}
 
 }

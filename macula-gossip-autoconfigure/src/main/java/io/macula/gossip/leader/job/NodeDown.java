@@ -12,18 +12,34 @@ import org.jspecify.annotations.Nullable;
  * @param event describes it in the log; {@code null} if the listener does not take its
  * event
  * @param upAgain tells whether the node is connected again
- * @param certain tells whether the node is lost, rather than this instance cut off
+ * @param lost tells whether a silent node is lost, rather than this instance cut off;
+ * {@code null} for a stop or a closed link, which are certain
  */
-public record NodeDown(@Nullable Object event, BooleanSupplier upAgain, BooleanSupplier certain) {
+public record NodeDown(@Nullable Object event, BooleanSupplier upAgain, @Nullable BooleanSupplier lost) {
 
 	static NodeDown of(NodeDownEvent event) {
 		return new NodeDown(event,
 				() -> event.getSource() != null && event.getSource().getConnected().contains(event.getNode().name()),
-				() -> true);
+				null);
 	}
 
-	NodeDown certainWhen(BooleanSupplier certain) {
-		return new NodeDown(this.event, this.upAgain, certain);
+	NodeDown certainWhen(BooleanSupplier lost) {
+		return new NodeDown(this.event, this.upAgain, lost);
+	}
+
+	boolean isSilent() {
+		return this.lost != null;
+	}
+
+	boolean isCertain() {
+		return this.lost == null || this.lost.getAsBoolean();
+	}
+
+	/**
+	 * Return whether the node is known to have failed, and so to have left work behind.
+	 */
+	boolean isFailure() {
+		return isSilent() || (this.event instanceof NodeDownEvent down && !down.isGraceful());
 	}
 
 	String describe() {

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds the calls for a {@link NodeDownEvent} that this instance may not make yet. The
  * leader may be the node that is down, or have failed with it. So a call waits until this
- * instance leads, or another one has confirmed that it does. Thread-safe; it never calls
- * the gate under its own lock.
+ * instance leads, or another one has confirmed that it does and may make the call.
+ * Thread-safe; it never calls the gate under its own lock.
  */
 final class NodeDownCalls {
 
@@ -52,7 +52,7 @@ final class NodeDownCalls {
 	 */
 	void hold(String job, NodeDown down, Runnable run) {
 		// This also sends the calls that the check of a silent node has queued
-		CompletableFuture<Boolean> otherLeader = this.gate.get().awaitOtherLeader();
+		CompletableFuture<Boolean> otherLeader = this.gate.get().awaitOtherLeader(down.isSilent());
 		if (otherLeader == null) {
 			return;
 		}
@@ -117,13 +117,14 @@ final class NodeDownCalls {
 	}
 
 	/**
-	 * This instance is stopping.
+	 * This instance is stopping. A call for a node that has stopped is normally lost when
+	 * all instances stop together.
 	 */
 	void close() {
 		for (Held call = first(); call != null; call = first()) {
-			if (remove(call)) {
-				// That is normal when all instances stop together
-				reportLost(call, false);
+			boolean heldElsewhere = call.down().isSilent() && this.gate.get().areCallsHeldElsewhere();
+			if (remove(call) && !heldElsewhere) {
+				reportLost(call, call.down().isFailure());
 			}
 		}
 	}
@@ -173,7 +174,7 @@ final class NodeDownCalls {
 			calls = List.copyOf(this.held);
 		}
 		return calls.stream()
-			.filter((call) -> call.down().certain().getAsBoolean() || call.down().upAgain().getAsBoolean())
+			.filter((call) -> call.down().isCertain() || call.down().upAgain().getAsBoolean())
 			.findFirst()
 			.orElse(null);
 	}

@@ -16,6 +16,8 @@ final class SchedulerCall {
 
 	private static final String TRIGGER = "org.springframework.scheduling.concurrent.ReschedulingRunnable";
 
+	private static final String START_UP = "org.springframework.boot.SpringApplication";
+
 	private static final Set<String> TASKS = Set.of(
 			"org.springframework.scheduling.config.Task$OutcomeTrackingRunnable",
 			"org.springframework.scheduling.support.DelegatingErrorHandlingRunnable");
@@ -23,19 +25,41 @@ final class SchedulerCall {
 	private SchedulerCall() {
 	}
 
+	static boolean is(ProxyMethodInvocation call) {
+		return originOf(call) == Origin.TASK;
+	}
+
+	/**
+	 * Return whether neither a scheduler nor the application's start-up has made a call.
+	 */
+	static boolean isByCode(ProxyMethodInvocation call) {
+		return originOf(call) == Origin.CODE;
+	}
+
 	/**
 	 * The first answer is kept, because {@code @Async} continues on another thread.
 	 */
-	static boolean is(ProxyMethodInvocation call) {
-		if (call.getUserAttribute(ATTRIBUTE) instanceof Boolean known) {
+	private static Origin originOf(ProxyMethodInvocation call) {
+		if (call.getUserAttribute(ATTRIBUTE) instanceof Origin known) {
 			return known;
 		}
 		Set<String> classes = StackWalker.getInstance()
 			.walk((frames) -> frames.map(StackWalker.StackFrame::getClassName).collect(Collectors.toSet()));
-		boolean task = !Collections.disjoint(classes, TASKS) && !classes.contains(TRIGGER)
-				&& !classes.contains(CatchUpFrame.class.getName());
-		call.setUserAttribute(ATTRIBUTE, task);
-		return task;
+		Origin origin = Origin.CODE;
+		if (classes.contains(TRIGGER) || classes.contains(START_UP) || classes.contains(CatchUpFrame.class.getName())) {
+			origin = Origin.OTHER;
+		}
+		else if (!Collections.disjoint(classes, TASKS)) {
+			origin = Origin.TASK;
+		}
+		call.setUserAttribute(ATTRIBUTE, origin);
+		return origin;
+	}
+
+	private enum Origin {
+
+		TASK, CODE, OTHER
+
 	}
 
 }

@@ -98,6 +98,57 @@ class NodeDownSimulationTests {
 	}
 
 	@Test
+	@Timeout(value = 2, unit = TimeUnit.HOURS)
+	void whenTheLeaderIsRedeployedWhileItHoldsCallsShouldMakeEachOnce() {
+		for (int seed : seeds()) {
+			Random random = new Random(new SplittableRandom(seed).nextLong());
+			List<SimulatedInstance> all = loseThreeOfFive(random);
+			int stopAfter = random.nextInt(4);
+			for (int started = 0; started <= 3; started++) {
+				if (started == stopAfter) {
+					all.get(0).node.close();
+				}
+				if (started < 3) {
+					this.application.start(List.of(), 1);
+				}
+				// The leader either has time for its calls, or clearly has not
+				this.application.run(random.nextBoolean() ? 1_000 : 10_000);
+			}
+			this.application.run(12_000);
+			assertThat(all.subList(0, 2)).as("seed %d", seed)
+				.flatMap((instance) -> instance.released)
+				.containsExactlyInAnyOrderElementsOf(
+						IntStream.of(0, 2, 3, 4).mapToObj((index) -> all.get(index).node.name()).toList());
+			assertThat(all.subList(0, 2)).as("seed %d", seed)
+				.flatMap((instance) -> instance.node.log)
+				.noneMatch((line) -> line.contains("may have run on no instance"));
+		}
+	}
+
+	@Test
+	void onlyTheLastHolderOfACallShouldWarnWhenItStops() {
+		List<SimulatedInstance> all = loseThreeOfFive(new Random(0));
+		for (SimulatedInstance holder : all.subList(0, 2)) {
+			holder.node.close();
+			this.application.run(5_000);
+		}
+		assertThat(all.get(0).node.log).noneMatch((line) -> line.contains("may have run on no instance"));
+		assertThat(all.get(1).node.log).filteredOn((line) -> line.contains("may have run on no instance"))
+			.hasSize(3)
+			.allMatch((line) -> line.startsWith("WARN"));
+	}
+
+	private List<SimulatedInstance> loseThreeOfFive(Random random) {
+		List<SimulatedInstance> all = start(random, 1, 5);
+		for (int i = 2; i < 5; i++) {
+			all.get(i).node.side = i;
+			this.application.run(random.nextInt(1_000));
+		}
+		this.application.run(15_000);
+		return all;
+	}
+
+	@Test
 	void lossesThatAreApartShouldEachBeReleased() {
 		List<SimulatedInstance> all = start(new Random(0), 1, 4);
 		for (int i = 0; i < 3; i++) {

@@ -85,9 +85,10 @@ final class SimulatedInstance {
 			this.released.add(name);
 			this.rules.end(this.listener, Caller.CLUSTER);
 		};
-		if (this.rules.begin(this.listener, new NodeDown(name, () -> this.node.isLinked(name),
-				(this.node.isGone(name) && !this.node.hasLeft(name)) ? this.node.gate.checkReach() : () -> true), true,
-				run)) {
+		if (this.rules.begin(this.listener,
+				new NodeDown(name, () -> this.node.isLinked(name),
+						(this.node.isGone(name) && !this.node.hasLeft(name)) ? this.node.gate.checkReach() : null),
+				true, run)) {
 			run.run();
 		}
 	}

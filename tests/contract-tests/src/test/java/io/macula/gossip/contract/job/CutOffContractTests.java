@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
@@ -22,6 +23,8 @@ import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -79,6 +82,33 @@ class CutOffContractTests {
 				if (!leader) {
 					assertThat(released("order")).containsExactly("listener first, then " + ORDERS);
 				}
+			}
+			finally {
+				this.instances.forEach(ApplicationProcess::close);
+			}
+		}
+	}
+
+	@Test
+	@Timeout(240)
+	void whenTheLeaderIsRedeployedWhileItHoldsCallsShouldMakeEachOnce() throws Exception {
+		try (Lan lan = new Lan(2)) {
+			try {
+				IntStream.of(1, 1, 2, 2, 2).forEach((host) -> start(lan, host, 1));
+				awaitAll(" 4");
+				List<ApplicationProcess> silent = List.copyOf(this.instances.subList(2, 5));
+				silent.forEach((instance) -> instance.signal("STOP"));
+				ApplicationProcess leader = this.instances.get(0);
+				Awaitility.await().until(() -> leader.log().contains("it may be cut off"));
+				leader.terminateKeepingOutput();
+				IntStream.of(1, 1, 1).forEach((host) -> start(lan, host, 1));
+				List<String> names = Stream.concat(Stream.of(leader), silent.stream())
+					.map(ApplicationProcess::name)
+					.toList();
+				Awaitility.await()
+					.during(Duration.ofSeconds(3))
+					.untilAsserted(() -> assertThat(released("released")).containsExactlyInAnyOrderElementsOf(names));
+				assertThat(leader.log()).doesNotContain("may have run on no instance");
 			}
 			finally {
 				this.instances.forEach(ApplicationProcess::close);
