@@ -132,13 +132,13 @@ class CommandLineContractTests {
 		public void run(String... arguments) {
 			LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
 			System.out.println("> migrated once");
-			switch (System.getProperty("outcome", "")) {
+			this.exitCode = switch (System.getProperty("outcome", "")) {
 				case "throws" -> throw new IllegalStateException("The migration failed");
 				case "throws-code" -> throw new IllegalStateException(new Incomplete());
 				case "throws-mapped" -> throw new ArithmeticException();
-				case "returns-code" -> this.exitCode = 3;
-				default -> this.exitCode = 0;
-			}
+				case "returns-code" -> 3;
+				default -> 0;
+			};
 		}
 
 		@Override

@@ -142,7 +142,7 @@ class RefusedJobContractTests {
 
 	}
 
-	static class Ledger {
+	public static class Ledger {
 
 		@LeaderOnly
 		public void open() {

@@ -127,7 +127,7 @@ final class SensitiveValues {
 	/**
 	 * Only a mapper that omits nulls can send this class.
 	 */
-	static class RefusesNull {
+	public static class RefusesNull {
 
 		private String name;
 
