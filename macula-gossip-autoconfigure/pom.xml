@@ -485,15 +485,6 @@
 						<exclude>**/beam/GossipErlangRpc.java</exclude>
 						<exclude>**/beam/GossipPhoenixPubSub.java</exclude>
 						<exclude>**/beam/StandalonePubSub.java</exclude>
-						<exclude>**/cache/BroadcastCaches.java</exclude>
-						<exclude>**/cache/CacheActivity.java</exclude>
-						<exclude>**/cache/CacheWrapper.java</exclude>
-						<exclude>**/cache/DirectEvictionPostProcessor.java</exclude>
-						<exclude>**/cache/CacheCoverage.java</exclude>
-						<exclude>**/cache/JCachePuts.java</exclude>
-						<exclude>**/cache/LocalCaches.java</exclude>
-						<exclude>**/cache/NotifyingCacheInterceptor.java</exclude>
-						<exclude>**/cache/StandaloneCaches.java</exclude>
 						<exclude>**/event/BroadcastEventPublisher.java</exclude>
 						<exclude>**/event/EventTypes.java</exclude>
 						<exclude>**/event/ReactiveEventPublisher.java</exclude>

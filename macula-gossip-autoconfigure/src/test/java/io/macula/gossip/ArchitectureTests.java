@@ -42,8 +42,9 @@ class ArchitectureTests {
 			"autoconfigure.cache", "autoconfigure.bus", "autoconfigure.hazelcast", "autoconfigure.leader",
 			"autoconfigure", "autoconfigure.check", "autoconfigure.lifecycle", "autoconfigure.metadata",
 			"autoconfigure.condition", "autoconfigure.binding", "autoconfigure.handler", "autoconfigure.scan",
-			"actuate", "beam", "grpc", "cloud", "cache", "bus", "leader.election", "leader.job", "leader", "event",
-			"hazelcast", "broadcast", "reactive", "service", "service.runtime", "service.linking", "service.loop",
+			"actuate", "beam", "grpc", "cloud", "cache.annotation", "cache.direct", "cache.eviction", "cache.coverage",
+			"cache.store", "cache.key", "cache", "bus", "leader.election", "leader.job", "leader", "event", "hazelcast",
+			"broadcast", "reactive", "service", "service.runtime", "service.linking", "service.loop",
 			"service.dispatch", "service.diagnostics", "service.config", "service.peers", "transport", "multicast",
 			"distribution.node", "distribution.process", "distribution.link", "distribution", "distribution.tls",
 			"distribution.frame", "distribution.epmd", "distribution.handshake", "membership", "announcement", "json",
@@ -172,9 +173,8 @@ class ArchitectureTests {
 
 	@Test
 	void integrationsShouldUseOnlyPublicApiAndSharedUtilities() {
-		String[] integrations = Stream
-			.of("event", "cache", "bus", "broadcast", "leader", "leader.election", "leader.job", "hazelcast")
-			.map((name) -> ROOT + "." + name)
+		String[] integrations = Stream.of("event", "cache", "bus", "broadcast", "leader", "hazelcast")
+			.map((name) -> ROOT + "." + name + "..")
 			.toArray(String[]::new);
 		check(ArchRuleDefinition.noClasses()
 			.that()

@@ -11,7 +11,7 @@ import io.macula.gossip.actuate.GossipEndpoint;
 import io.macula.gossip.actuate.GossipTargetsEndpoint;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnWebEndpoint;
 import io.macula.gossip.autoconfigure.condition.NotScanned;
-import io.macula.gossip.cache.BroadcastCaches;
+import io.macula.gossip.cache.eviction.BroadcastCaches;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;

@@ -107,7 +107,7 @@ public final class EventOrder {
 		Evictions evictions = this.evictions;
 		String position = (evictions != null) ? item.headers().get(HEADER) : null;
 		if (evictions != null && position != null) {
-			evictions.await(sender, Position.parse(position));
+			evictions.await(sender, Position.parse(position), System.nanoTime());
 		}
 	}
 

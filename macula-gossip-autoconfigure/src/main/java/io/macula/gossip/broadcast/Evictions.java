@@ -37,9 +37,11 @@ public interface Evictions {
 
 	/**
 	 * Wait for a limited time until another node's evictions have been applied here.
+	 * @param arrivedAt the {@link System#nanoTime()} at which the event arrived, from
+	 * which the time counts
 	 * @return whether they have
 	 */
-	boolean await(NodeName sender, Position position);
+	boolean await(NodeName sender, Position position, long arrivedAt);
 
 	/**
 	 * Wait for a limited time until this node's own evictions have been applied here.

@@ -20,7 +20,7 @@ import io.macula.gossip.NodeState;
 import io.macula.gossip.UnreadableMessageException;
 import io.macula.gossip.broadcast.BatchFormat;
 import io.macula.gossip.broadcast.Channel;
-import io.macula.gossip.cache.BroadcastCaches;
+import io.macula.gossip.cache.eviction.BroadcastCaches;
 import io.macula.gossip.distribution.Message;
 import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.etf.AtomTerm;

@@ -7,9 +7,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.macula.gossip.autoconfigure.scan.ApplicationMethods;
-import io.macula.gossip.cache.BroadcastCaches;
-import io.macula.gossip.cache.JCachePuts;
-import io.macula.gossip.cache.NotifyingCacheInterceptor;
+import io.macula.gossip.cache.annotation.NotifyingCacheInterceptor;
+import io.macula.gossip.cache.direct.JCachePuts;
+import io.macula.gossip.cache.eviction.BroadcastCaches;
 import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.MethodAnnotations;
 import org.apache.commons.logging.Log;

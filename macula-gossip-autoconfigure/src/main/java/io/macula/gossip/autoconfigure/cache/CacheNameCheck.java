@@ -8,8 +8,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.macula.gossip.autoconfigure.binding.EditDistance;
-import io.macula.gossip.cache.BroadcastCaches;
-import io.macula.gossip.cache.LocalCaches;
+import io.macula.gossip.cache.coverage.LocalCaches;
+import io.macula.gossip.cache.eviction.BroadcastCaches;
 import io.macula.gossip.support.Advisory;
 import org.apache.commons.logging.Log;
 

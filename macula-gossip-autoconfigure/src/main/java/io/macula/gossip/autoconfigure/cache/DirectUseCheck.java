@@ -6,9 +6,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.macula.gossip.autoconfigure.CacheEvictionProperties;
-import io.macula.gossip.cache.BroadcastCaches;
 import io.macula.gossip.cache.ClusterCaches;
-import io.macula.gossip.cache.DirectEvictionPostProcessor;
+import io.macula.gossip.cache.direct.DirectEvictionPostProcessor;
+import io.macula.gossip.cache.eviction.BroadcastCaches;
 import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.OptionalClass;
 

@@ -6,7 +6,7 @@ import io.macula.gossip.autoconfigure.condition.ConditionalOnStandaloneWithout;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.cache.ClusterCaches;
-import io.macula.gossip.cache.StandaloneCaches;
+import io.macula.gossip.cache.eviction.StandaloneCaches;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -4,7 +4,7 @@ import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.TreeSet;
 
-import io.macula.gossip.cache.LocalCaches;
+import io.macula.gossip.cache.coverage.LocalCaches;
 import io.macula.gossip.support.OptionalClass;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceException;

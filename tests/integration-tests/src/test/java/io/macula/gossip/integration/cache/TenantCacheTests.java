@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
-import io.macula.gossip.cache.BroadcastCaches;
+import io.macula.gossip.cache.eviction.BroadcastCaches;
 import io.macula.gossip.integration.fixture.Cluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;

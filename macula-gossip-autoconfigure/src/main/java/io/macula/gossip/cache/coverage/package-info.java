@@ -1,0 +1,10 @@
+/**
+ * Finds the application's caches, and decides which of them take part in eviction. Start
+ * at {@code LocalCaches}.
+ */
+@Internal
+@NullMarked
+package io.macula.gossip.cache.coverage;
+
+import io.macula.gossip.Internal;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,95 @@
+package io.macula.gossip.cache.direct;
+
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import io.macula.gossip.cache.store.CacheWrapper;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.core.serializer.support.SerializationDelegate;
+
+/**
+ * The {@link CacheWrapper} of a {@link ConcurrentMapCache}, whose final methods rule out
+ * a proxy.
+ */
+final class ConcurrentMapCacheWrapper extends ConcurrentMapCache implements CacheWrapper {
+
+	private final Cache target;
+
+	private final Cache view;
+
+	/**
+	 * Only {@link #isStoreByValue()} reads the serializer, because the target stores the
+	 * values.
+	 */
+	ConcurrentMapCacheWrapper(ConcurrentMapCache target, Cache view) {
+		super(target.getName(), target.getNativeCache(), target.isAllowNullValues(),
+				target.isStoreByValue() ? new SerializationDelegate(ConcurrentMapCache.class.getClassLoader()) : null);
+		this.target = target;
+		this.view = view;
+	}
+
+	@Override
+	public Cache unwrappedCache() {
+		return this.target;
+	}
+
+	@Override
+	public @Nullable ValueWrapper get(Object key) {
+		return this.view.get(key);
+	}
+
+	@Override
+	public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
+		return this.view.get(key, type);
+	}
+
+	@Override
+	public <T> @Nullable T get(Object key, Callable<T> loader) {
+		return this.view.get(key, loader);
+	}
+
+	@Override
+	public @Nullable CompletableFuture<?> retrieve(Object key) {
+		return this.view.retrieve(key);
+	}
+
+	@Override
+	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
+		return this.view.retrieve(key, loader);
+	}
+
+	@Override
+	public void put(Object key, @Nullable Object value) {
+		this.view.put(key, value);
+	}
+
+	@Override
+	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
+		return this.view.putIfAbsent(key, value);
+	}
+
+	@Override
+	public void evict(Object key) {
+		this.view.evict(key);
+	}
+
+	@Override
+	public boolean evictIfPresent(Object key) {
+		return this.view.evictIfPresent(key);
+	}
+
+	@Override
+	public void clear() {
+		this.view.clear();
+	}
+
+	@Override
+	public boolean invalidate() {
+		return this.view.invalidate();
+	}
+
+}

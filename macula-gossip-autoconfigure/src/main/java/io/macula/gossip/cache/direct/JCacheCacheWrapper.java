@@ -1,0 +1,81 @@
+package io.macula.gossip.cache.direct;
+
+import java.util.concurrent.Callable;
+
+import io.macula.gossip.cache.store.CacheWrapper;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache;
+import org.springframework.cache.jcache.JCacheCache;
+
+/**
+ * The {@link CacheWrapper} of a {@link JCacheCache}, whose final methods rule out a
+ * proxy.
+ */
+final class JCacheCacheWrapper extends JCacheCache implements CacheWrapper {
+
+	private final Cache target;
+
+	private final Cache view;
+
+	private JCacheCacheWrapper(JCacheCache target, Cache view) {
+		super(target.getNativeCache(), target.isAllowNullValues());
+		this.target = target;
+		this.view = view;
+	}
+
+	static Cache of(Cache cache, Cache view) {
+		return new JCacheCacheWrapper((JCacheCache) cache, view);
+	}
+
+	@Override
+	public Cache unwrappedCache() {
+		return this.target;
+	}
+
+	@Override
+	public @Nullable ValueWrapper get(Object key) {
+		return this.view.get(key);
+	}
+
+	@Override
+	public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
+		return this.view.get(key, type);
+	}
+
+	@Override
+	public <T> @Nullable T get(Object key, Callable<T> loader) {
+		return this.view.get(key, loader);
+	}
+
+	@Override
+	public void put(Object key, @Nullable Object value) {
+		this.view.put(key, value);
+	}
+
+	@Override
+	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
+		return this.view.putIfAbsent(key, value);
+	}
+
+	@Override
+	public void evict(Object key) {
+		this.view.evict(key);
+	}
+
+	@Override
+	public boolean evictIfPresent(Object key) {
+		return this.view.evictIfPresent(key);
+	}
+
+	@Override
+	public void clear() {
+		this.view.clear();
+	}
+
+	@Override
+	public boolean invalidate() {
+		return this.view.invalidate();
+	}
+
+}

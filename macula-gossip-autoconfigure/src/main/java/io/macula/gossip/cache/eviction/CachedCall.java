@@ -1,0 +1,102 @@
+package io.macula.gossip.cache.eviction;
+
+import java.lang.reflect.Method;
+
+import io.macula.gossip.broadcast.DeferredSends;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.interceptor.CacheOperationInvoker;
+
+/**
+ * One call of a method with cache annotations. Spring evicts after the method has
+ * returned, which is too late for an event that the method publishes. Such an event looks
+ * up the calls on its thread.
+ */
+public final class CachedCall implements CacheOperationInvoker {
+
+	private static final ThreadLocal<@Nullable CachedCall> current = new ThreadLocal<>();
+
+	private final CacheOperationInvoker invoker;
+
+	private final PendingChanges changes;
+
+	private final Object target;
+
+	private final Method method;
+
+	private final @Nullable Object[] arguments;
+
+	private @Nullable CachedCall outer;
+
+	private @Nullable DeferredSends deferred;
+
+	public CachedCall(CacheOperationInvoker invoker, PendingChanges changes, Object target, Method method,
+			@Nullable Object[] arguments) {
+		this.invoker = invoker;
+		this.changes = changes;
+		this.target = target;
+		this.method = method;
+		this.arguments = arguments;
+	}
+
+	@Override
+	public @Nullable Object invoke() {
+		this.outer = current.get();
+		current.set(this);
+		try {
+			return this.invoker.invoke();
+		}
+		finally {
+			current.set(this.outer);
+		}
+	}
+
+	/**
+	 * Spring has made the method's evictions.
+	 */
+	public void ended() {
+		if (this.deferred != null) {
+			this.deferred.release();
+		}
+	}
+
+	/**
+	 * Evict what the calls on this thread will evict, as far as their keys are known.
+	 */
+	static void evictEarly() {
+		CachedCall first = current.get();
+		if (first == null) {
+			return;
+		}
+		// A key's expression may publish too
+		current.remove();
+		try {
+			for (CachedCall call = first; call != null; call = call.outer) {
+				call.changes.evictEarly(call.target, call.method, call.arguments);
+			}
+		}
+		finally {
+			current.set(first);
+		}
+	}
+
+	/**
+	 * Return the events that wait for the outermost call whose eviction needs its result.
+	 */
+	static @Nullable DeferredSends awaitingResult() {
+		CachedCall outermost = null;
+		for (CachedCall call = current.get(); call != null; call = call.outer) {
+			if (call.changes.evictsByResult(call.target, call.method)) {
+				outermost = call;
+			}
+		}
+		if (outermost == null) {
+			return null;
+		}
+		if (outermost.deferred == null) {
+			outermost.deferred = new DeferredSends();
+		}
+		return outermost.deferred;
+	}
+
+}

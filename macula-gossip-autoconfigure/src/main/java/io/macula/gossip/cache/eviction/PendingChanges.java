@@ -1,0 +1,20 @@
+package io.macula.gossip.cache.eviction;
+
+import java.lang.reflect.Method;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The changes that a method's cache annotations make once it has returned.
+ */
+public interface PendingChanges {
+
+	/**
+	 * Evict the entries that a method in progress will change, unless their keys depend
+	 * on its result.
+	 */
+	void evictEarly(Object target, Method method, @Nullable Object[] arguments);
+
+	boolean evictsByResult(Object target, Method method);
+
+}

@@ -1,0 +1,64 @@
+package io.macula.gossip.cache.store;
+
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+import javax.cache.Cache;
+
+import org.ehcache.core.InternalCache;
+import org.ehcache.core.spi.store.Store;
+import org.ehcache.spi.resilience.StoreAccessException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Finds out what JCache does not show of an Ehcache.
+ */
+final class Ehcaches {
+
+	private Ehcaches() {
+	}
+
+	static boolean hasLoaderWriter(Cache<?, ?> cache) {
+		return cache.unwrap(InternalCache.class).getCacheLoaderWriter() != null;
+	}
+
+	/**
+	 * Ehcache's own configuration does not tell a loader from a writer.
+	 * @param writeThrough what JCache's configuration says
+	 */
+	static boolean hasWriter(Cache<?, ?> cache, BooleanSupplier writeThrough) {
+		Object loaderWriter = cache.unwrap(InternalCache.class).getCacheLoaderWriter();
+		return loaderWriter != null && (!loaderWriter.getClass().getName().startsWith("org.ehcache.jsr107.")
+				|| writeThrough.getAsBoolean());
+	}
+
+	/**
+	 * List the keys from the cache's store. Ehcache's public iterators renew each entry
+	 * and count a hit.
+	 * @return {@code null} if the store is not accessible
+	 */
+	static @Nullable List<Object> keys(Cache<?, ?> cache) {
+		Object ehcache = cache.unwrap(InternalCache.class);
+		Field field = ReflectionUtils.findField(ehcache.getClass(), "store");
+		if (field == null || !field.trySetAccessible()
+				|| !(ReflectionUtils.getField(field, ehcache) instanceof Store<?, ?> store)) {
+			return null;
+		}
+		List<Object> keys = new ArrayList<>();
+		Store.Iterator<? extends org.ehcache.Cache.Entry<?, ?>> entries = store.iterator();
+		try {
+			while (entries.hasNext()) {
+				keys.add(entries.next().getKey());
+			}
+			return keys;
+		}
+		catch (StoreAccessException ex) {
+			return null;
+		}
+	}
+
+}
