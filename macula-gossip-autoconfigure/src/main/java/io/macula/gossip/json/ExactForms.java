@@ -28,11 +28,11 @@ final class ExactForms {
 
 	/**
 	 * The features that stay as the application has them. They only refuse a value, or
-	 * add to it, or the receiver's mapper has a matching one.
+	 * add to it, or end a cycle, or the receiver's mapper has a matching one.
 	 */
 	private static final Pattern OWN_FEATURES = Pattern.compile("FAIL_ON_.*|READ_.*|USE_.*|ALWAYS_ALLOW_.*"
 			+ "|ONE_BASED_MONTHS|NORMALIZE_DESERIALIZED_ZONE_ID|WRITE_DATES_WITH_ZONE_ID|WRAP_ROOT_VALUE"
-			+ "|WRITE_ENUMS_USING_TO_STRING|WRITE_DATE_TIMESTAMPS_AS_NANOSECONDS");
+			+ "|WRITE_ENUMS_USING_TO_STRING|WRITE_DATE_TIMESTAMPS_AS_NANOSECONDS|WRITE_SELF_REFERENCES_AS_NULL");
 
 	/**
 	 * The features whose default changes a value in some version of Jackson.

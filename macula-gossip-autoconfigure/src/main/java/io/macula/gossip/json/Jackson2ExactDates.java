@@ -66,7 +66,7 @@ final class Jackson2ExactDates {
 			if (serializer instanceof DateTimeSerializerBase<?> own && ClassUtil.isJacksonStdImpl(own)
 					&& (DateForms.isSql(type) || !(config.getDateFormat() instanceof StdDateFormat))
 					&& this.readsMillis.test(Calendar.class.isAssignableFrom(type) ? Calendar.class : type)) {
-				return new Value(own);
+				return new Value(own, this.readsMillis.test(Date.class));
 			}
 			return serializer;
 		}
@@ -86,17 +86,26 @@ final class Jackson2ExactDates {
 
 		private final DateTimeSerializerBase<?> own;
 
-		Value(DateTimeSerializerBase<?> own) {
+		/** A {@code Timestamp} in a {@code Date} field is read as a {@code Date}. */
+		private final boolean dateReadsMillis;
+
+		Value(DateTimeSerializerBase<?> own, boolean dateReadsMillis) {
 			super(Object.class);
 			this.own = own;
+			this.dateReadsMillis = dateReadsMillis;
 		}
 
 		@Override
 		public JsonSerializer<?> createContextual(SerializerProvider context, @Nullable BeanProperty property)
 				throws JsonMappingException {
 			boolean chosen = DateForms.isChosen(findFormatOverrides(context, property, this.own.handledType()))
-					|| (property != null && property.getAnnotation(JsonDeserialize.class) != null);
+					|| (property != null && property.getAnnotation(JsonDeserialize.class) != null)
+					|| (property != null && !this.dateReadsMillis && holdsDates(property.getType()));
 			return chosen ? this.own.createContextual(context, property) : this;
+		}
+
+		private static boolean holdsDates(JavaType type) {
+			return type.hasRawClass(Date.class) || (type.getContentType() != null && holdsDates(type.getContentType()));
 		}
 
 		@Override

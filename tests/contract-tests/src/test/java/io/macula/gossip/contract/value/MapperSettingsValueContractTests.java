@@ -142,6 +142,20 @@ class MapperSettingsValueContractTests {
 				JACKSON_2 ? Jackson2Features.withTextDates((ObjectMapper) mapper)
 						: Jackson3Features.withTextDates((JsonMapper) mapper));
 		assertThat(current.write(new Date(0))).asString(StandardCharsets.UTF_8).isEqualTo("\"1970\"");
+		assertThat(current.write(new JdkValues.LegacyDate(new Timestamp(0)))).asString(StandardCharsets.UTF_8)
+			.contains("\"1970\"");
+		assertThat(current.write(new SensitiveValues.Dates(List.of(new Timestamp(0))))).asString(StandardCharsets.UTF_8)
+			.contains("\"1970\"");
+		Object timestamp = new SensitiveValues.MillisTimestamp(new Timestamp(1));
+		assertThat(current.send(timestamp, current)).isEqualTo(ValueDump.of(timestamp));
+	}
+
+	@Test
+	void whenTheMapperWritesSelfReferencesAsNullAValueWithOneShouldBeSent() {
+		Converter current = current(
+				"serialization.fail-on-self-references=false;serialization.write-self-references-as-null=true");
+		assertThat(current.write(new SensitiveValues.Root())).asString(StandardCharsets.UTF_8)
+			.isEqualTo("{\"root\":null}");
 	}
 
 	@Test

@@ -141,6 +141,12 @@ final class SensitiveValues {
 
 	}
 
+	static class Root {
+
+		public Root root = this;
+
+	}
+
 	static class AnnotatedInclusion {
 
 		@JsonInclude(JsonInclude.Include.NON_NULL)
