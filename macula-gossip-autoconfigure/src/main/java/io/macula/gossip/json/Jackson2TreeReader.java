@@ -28,6 +28,7 @@ final class Jackson2TreeReader {
 		copy.enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
 			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, DeserializationFeature.UNWRAP_ROOT_VALUE)
 			.addHandler(new RefusedValues())
+			.registerModule(new SimpleModule("macula-gossip-tables").setDeserializerModifier(new Jackson2HashTables()))
 			.registerModule(new SimpleModule("macula-gossip-trees")
 				.setDeserializerModifier(new Jackson2Scalars(TreeCoercions.SCALARS, TreeCoercions::scalar)));
 		this.mapper = copy.setConfig(copy.getDeserializationConfig()

@@ -33,6 +33,7 @@ final class TreeReader {
 			.addHandler(new RefusedValues())
 			.addModule(new SimpleModule("macula-gossip-trees")
 				.setDeserializerModifier(new Scalars(TreeCoercions.SCALARS, TreeCoercions::scalar)))
+			.addModule(new SimpleModule("macula-gossip-tables").setDeserializerModifier(new HashTables()))
 			.build();
 	}
 

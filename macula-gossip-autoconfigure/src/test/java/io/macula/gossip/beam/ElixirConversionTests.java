@@ -2,6 +2,7 @@ package io.macula.gossip.beam;
 
 import java.math.BigDecimal;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -147,6 +148,42 @@ class ElixirConversionTests {
 		assertThatRuntimeException().isThrownBy(() -> reader.read(colliding, Grid.class));
 	}
 
+	@ParameterizedTest
+	@MethodSource("converters")
+	void keysShouldBeRefusedOnlyIfTheyCollideAsTheDeclaredType(GossipMessageConverter converter) {
+		ElixirReader reader = new ElixirReader(converter);
+		Tables spread = (Tables) reader.read(Term.of(Map.of("cells", cells(1), "counts", counts(1))), Tables.class);
+		assertThat(spread.cells()).isInstanceOf(HashSet.class).hasSize(3000).contains(new Cell(2, -2));
+		assertThat(spread.counts()).isInstanceOf(HashMap.class).hasSize(3000);
+		for (Map<String, ?> colliding : List.of(Map.of("cells", cells(31)), Map.of("counts", counts(31)))) {
+			assertThatRuntimeException().isThrownBy(() -> reader.read(Term.of(colliding), Tables.class))
+				.withMessageContaining("the same hash code");
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource("converters")
+	void collidingTextShouldBeReadBecauseASetSortsIt(GossipMessageConverter converter) {
+		List<String> texts = IntStream.range(4096, 8192)
+			.mapToObj((number) -> Integer.toBinaryString(number).replace("0", "Aa").replace("1", "BB"))
+			.toList();
+		Tables tables = (Tables) new ElixirReader(converter).read(Term.of(Map.of("any", texts)), Tables.class);
+		assertThat(tables.any()).hasSameSizeAs(texts);
+	}
+
+	/**
+	 * They collide if the factor is 31.
+	 */
+	private static List<Map<String, Integer>> cells(int factor) {
+		return IntStream.range(0, 3000).mapToObj((x) -> Map.of("x", x, "y", -factor * x)).toList();
+	}
+
+	private static Map<String, Integer> counts(int factor) {
+		Map<String, Integer> counts = new HashMap<>();
+		IntStream.range(0, 3000).forEach((x) -> counts.put(x + "," + -factor * x, x));
+		return counts;
+	}
+
 	private static Term collidingTuple(int number) {
 		return TupleTerm.of(Term.of(number), Term.of(31 * (COLLIDING - number)));
 	}
@@ -176,6 +213,21 @@ class ElixirConversionTests {
 	}
 
 	record Grid(Set<List<Integer>> cells) {
+	}
+
+	record Cell(int x, int y) {
+
+		/**
+		 * Jackson reads a map's key with this method.
+		 */
+		public static Cell valueOf(String key) {
+			String[] parts = key.split(",");
+			return new Cell(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]));
+		}
+
+	}
+
+	record Tables(Set<Cell> cells, Map<Cell, Integer> counts, Set<Object> any) {
 	}
 
 	record Texts(Status status, UUID id, Map<Status, Integer> counts) {

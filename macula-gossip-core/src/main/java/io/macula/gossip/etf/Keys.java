@@ -40,7 +40,16 @@ public final class Keys {
 		Object first = keys.iterator().next();
 		return first instanceof Comparable
 				&& keys.stream().allMatch((key) -> key != null && key.getClass() == first.getClass())
-				&& (List.of(first.getClass().getInterfaces()).contains(Comparable.class) || !collide(keys));
+				&& (isSortable(first.getClass()) || !collide(keys));
+	}
+
+	/**
+	 * Return whether a hash table sorts colliding keys of a class.
+	 * @param type the class
+	 * @return whether it implements {@link Comparable} itself
+	 */
+	public static boolean isSortable(Class<?> type) {
+		return List.of(type.getInterfaces()).contains(Comparable.class);
 	}
 
 	/**
