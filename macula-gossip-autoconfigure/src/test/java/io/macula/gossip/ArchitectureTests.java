@@ -198,13 +198,15 @@ class ArchitectureTests {
 
 	/**
 	 * {@link PackageScan} may load classes by name, because it loads only classes that it
-	 * has found on the class path.
+	 * has found on the class path. So does {@code ClassCode}.
 	 */
 	@Test
 	void onlyAllowedHelpersShouldLoadClassesByName() {
 		check(ArchRuleDefinition.noClasses()
 			.that()
 			.doNotBelongToAnyOf(OptionalClass.class, PackageScan.class)
+			.and()
+			.doNotHaveFullyQualifiedName(ROOT + ".cache.direct.ClassCode")
 			.should()
 			.accessTargetWhere(DescribedPredicate.describe("a look-up by name", (access) -> access.getTarget()
 				.getFullName()

@@ -41,6 +41,8 @@ public enum OptionalClass {
 
 	SERVER_SSL("org.springframework.boot.web.server.Ssl"),
 
+	MOCKITO("org.mockito.Mockito"),
+
 	SPRING_BOOT_3_5("org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty");
 
 	private final String className;

@@ -10,10 +10,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import io.macula.gossip.cache.ClusterCaches;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -27,6 +31,28 @@ import org.springframework.util.ReflectionUtils;
  * Reads from a bean's definition and class what it is injected with, without creating it.
  */
 record BeanWiring(ConfigurableListableBeanFactory beans, String name, Class<?> type) {
+
+	/**
+	 * Return the application's beans that match, and do not use {@link ClusterCaches}.
+	 */
+	static Stream<BeanWiring> find(ConfigurableListableBeanFactory beans, Predicate<BeanWiring> condition) {
+		return Stream.of(beans.getBeanDefinitionNames()).flatMap((name) -> {
+			try {
+				Class<?> type = beans.getType(name, false);
+				BeanWiring bean = (type != null) ? new BeanWiring(beans, name, type) : null;
+				return (bean != null && bean.isOwn() && condition.test(bean) && !bean.getsAny(ClusterCaches.class))
+						? Stream.of(bean) : Stream.empty();
+			}
+			catch (BeansException | IllegalStateException | TypeNotPresentException | LinkageError ex) {
+				// Its class refers to an optional dependency that is absent
+				return Stream.empty();
+			}
+		});
+	}
+
+	String displayName() {
+		return ScopedProxyUtils.isScopedTarget(this.name) ? ScopedProxyUtils.getOriginalBeanName(this.name) : this.name;
+	}
 
 	/**
 	 * Return whether the application declares the bean, rather than Spring or an

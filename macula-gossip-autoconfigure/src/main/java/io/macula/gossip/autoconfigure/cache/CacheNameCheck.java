@@ -16,6 +16,7 @@ import org.apache.commons.logging.Log;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.interceptor.CacheResolver;
@@ -55,6 +56,8 @@ final class CacheNameCheck implements SmartInitializingSingleton {
 		Set<String> real = new TreeSet<>();
 		this.beans.getBeanProvider(BroadcastCaches.class)
 			.ifUnique((caches) -> caches.coverage().forEach((cache) -> real.add(cache.name())));
+		beansOf(Cache.class).forEach((bean) -> real
+			.addAll(Advisory.find("a Cache bean", () -> List.of(this.beans.getBean(bean, Cache.class).getName()))));
 		List<String> unknown = new ArrayList<>(this.configured);
 		unknown.removeIf((name) -> (name.equals("*") && (!real.isEmpty() || mayCreateCaches())) || name.isBlank()
 				|| real.contains(name));

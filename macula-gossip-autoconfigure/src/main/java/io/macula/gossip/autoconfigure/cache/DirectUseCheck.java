@@ -6,15 +6,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.macula.gossip.autoconfigure.CacheEvictionProperties;
-import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.cache.direct.DirectEvictionPostProcessor;
 import io.macula.gossip.cache.eviction.BroadcastCaches;
 import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.OptionalClass;
 
 import org.springframework.aop.scope.ScopedObject;
-import org.springframework.aop.scope.ScopedProxyUtils;
-import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.CacheManager;
@@ -71,14 +68,6 @@ final class DirectUseCheck implements SmartInitializingSingleton {
 				() -> caches.emptyManagersUnderWildcard().forEach((manager) -> checkListeners(manager, caches)));
 	}
 
-	/**
-	 * Return whether one of the application's beans is injected with a cache manager.
-	 */
-	boolean isUsedDirectly(String manager) {
-		return !this.beans.containsBean(manager)
-				|| !find((bean) -> !isInfrastructure(bean.type()) && bean.gets(manager, CacheManager.class)).isEmpty();
-	}
-
 	private void checkJCacheUsers(String manager, BroadcastCaches caches) {
 		if (!OptionalClass.JCACHE.isPresent() || !OptionalClass.CONTEXT_SUPPORT.isPresent()) {
 			return;
@@ -95,7 +84,7 @@ final class DirectUseCheck implements SmartInitializingSingleton {
 	}
 
 	private void checkListeners(String manager, BroadcastCaches caches) {
-		if (!find((bean) -> displayName(bean.name()).equals(manager) && LocalListeners.areIn(bean.type())
+		if (!find((bean) -> bean.displayName().equals(manager) && LocalListeners.areIn(bean.type())
 				&& !delegatesToAWrappedManager(bean))
 			.isEmpty()) {
 			caches.limitation(
@@ -104,28 +93,8 @@ final class DirectUseCheck implements SmartInitializingSingleton {
 		}
 	}
 
-	/**
-	 * Return the application's beans that match, and do not use {@link ClusterCaches}.
-	 */
 	private List<String> find(Predicate<BeanWiring> condition) {
-		return Stream.of(this.beans.getBeanDefinitionNames())
-			.filter((name) -> matches(name, condition))
-			.map(DirectUseCheck::displayName)
-			.distinct()
-			.sorted()
-			.toList();
-	}
-
-	private boolean matches(String name, Predicate<BeanWiring> condition) {
-		try {
-			Class<?> type = this.beans.getType(name, false);
-			BeanWiring bean = (type != null) ? new BeanWiring(this.beans, name, type) : null;
-			return bean != null && bean.isOwn() && condition.test(bean) && !bean.getsAny(ClusterCaches.class);
-		}
-		catch (BeansException | IllegalStateException | TypeNotPresentException | LinkageError ex) {
-			// Its class refers to an optional dependency that is absent
-			return false;
-		}
+		return BeanWiring.find(this.beans, condition).map(BeanWiring::displayName).distinct().sorted().toList();
 	}
 
 	private boolean managersAreWrapped() {
@@ -136,11 +105,7 @@ final class DirectUseCheck implements SmartInitializingSingleton {
 		return managersAreWrapped() && !bean.injected(CacheManager.class).isEmpty();
 	}
 
-	private static String displayName(String bean) {
-		return ScopedProxyUtils.isScopedTarget(bean) ? ScopedProxyUtils.getOriginalBeanName(bean) : bean;
-	}
-
-	private static boolean isInfrastructure(Class<?> type) {
+	static boolean isInfrastructure(Class<?> type) {
 		return INFRASTRUCTURE.stream().anyMatch((other) -> other.isAssignableFrom(type));
 	}
 

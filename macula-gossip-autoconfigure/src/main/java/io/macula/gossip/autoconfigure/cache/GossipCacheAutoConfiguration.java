@@ -146,12 +146,9 @@ public final class GossipCacheAutoConfiguration {
 	@ConditionalOnBean(BroadcastCaches.class)
 	static DirectEvictionPostProcessor gossipDirectEvictionPostProcessor(Environment environment,
 			ConfigurableListableBeanFactory beans) {
-		return new DirectEvictionPostProcessor(
-				Binder.get(environment)
-					.bind("macula.gossip.cache.names", Bindable.listOf(String.class))
-					.orElseGet(List::of),
-				beans, (manager) -> beans.getBean("gossipDirectUseCheck", DirectUseCheck.class).isUsedDirectly(manager)
-						|| JCacheAnnotations.areUsedToChange(beans));
+		return new DirectEvictionPostProcessor(Binder.get(environment)
+			.bind("macula.gossip.cache.names", Bindable.listOf(String.class))
+			.orElseGet(List::of), beans, new InjectedUsers(beans));
 	}
 
 	@Bean

@@ -21,6 +21,7 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedObject;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -161,8 +162,10 @@ public final class ManagedCaches {
 	}
 
 	private static boolean isSprings(CacheManager manager) {
-		return !(manager instanceof ScopedObject)
-				&& ClassUtils.getUserClass(manager).getName().startsWith("org.springframework.");
+		return !(manager instanceof ScopedObject) && ClassUtils
+			.getUserClass(Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(manager), manager))
+			.getName()
+			.startsWith("org.springframework.");
 	}
 
 	private static boolean createsLocalCaches(CacheManager manager) {

@@ -1,6 +1,7 @@
 package io.macula.gossip.cache.direct;
 
 import java.lang.reflect.Method;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 import io.macula.gossip.cache.store.CacheWrapper;
@@ -11,6 +12,7 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.cache.Cache;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -22,13 +24,13 @@ final class CacheWrappers {
 	}
 
 	/**
-	 * Wrap a cache.
+	 * Wrap a cache. If its class cannot be proxied, the wrapper has only its supertypes.
 	 * @param views returns the view of a cache that takes the wrapper's calls
-	 * @throws AopConfigException if the cache's class cannot be wrapped
+	 * @throws AopConfigException if no proxy can be created
 	 */
 	static Cache wrap(Cache cache, UnaryOperator<Cache> views) {
 		// By name, because their libraries are optional
-		return switch (cache.getClass().getName()) {
+		return switch (classToWrap(cache).getName()) {
 			case "org.springframework.cache.concurrent.ConcurrentMapCache" ->
 				new ConcurrentMapCacheWrapper((ConcurrentMapCache) cache, views.apply(cache));
 			case "org.springframework.cache.caffeine.CaffeineCache" ->
@@ -38,10 +40,21 @@ final class CacheWrappers {
 		};
 	}
 
+	/**
+	 * A subclass of one of Spring's caches inherits its final methods. It gets the same
+	 * wrapper, unless it adds an interface.
+	 */
+	private static Class<?> classToWrap(Cache cache) {
+		Set<Class<?>> interfaces = ClassUtils.getAllInterfacesAsSet(cache);
+		return ClassProxies.hierarchyOf(cache.getClass())
+			.filter((type) -> type.getName().startsWith("org.springframework.")
+					&& ClassUtils.getAllInterfacesForClassAsSet(type).containsAll(interfaces))
+			.findFirst()
+			.orElse(cache.getClass());
+	}
+
 	private static Cache proxy(Cache cache, Cache view) {
-		ClassProxies.check(cache.getClass());
-		ProxyFactory factory = new ProxyFactory(cache);
-		factory.setProxyTargetClass(true);
+		ProxyFactory factory = ClassProxies.factoryFor(cache);
 		factory.addInterface(CacheWrapper.class);
 		factory.addAdvice((MethodInterceptor) (call) -> {
 			Method method = call.getMethod();

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -14,7 +13,6 @@ import io.macula.gossip.cache.coverage.ManagedCaches;
 import io.macula.gossip.cache.store.CacheDecorators;
 import io.macula.gossip.cache.store.CacheWrapper;
 import io.macula.gossip.cache.store.StoreKey;
-import io.macula.gossip.support.LogText;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +23,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.util.ClassUtils;
 
 /**
  * Makes one cache manager return a {@link CacheWrapper} for each covered cache.
@@ -38,6 +37,10 @@ public final class WrappingAdvice implements MethodInterceptor {
 
 	private final DirectEvictions evictions;
 
+	private final Substitutes substitutes;
+
+	private final UnwrappedBeans unwrapped;
+
 	/**
 	 * Keeps a cache the same object while the application refers to it, as for a lock.
 	 */
@@ -46,12 +49,16 @@ public final class WrappingAdvice implements MethodInterceptor {
 	/** The caches that have been reported as used. */
 	private final Map<StoreKey, WeakReference<Cache>> used = new ConcurrentHashMap<>();
 
-	private final Set<Class<?>> unwrappable = ConcurrentHashMap.newKeySet();
+	/** The reason for each class of cache that stays as it is. */
+	private final Map<Class<?>, String> unwrappable = new ConcurrentHashMap<>();
 
-	WrappingAdvice(String manager, CacheNames names, DirectEvictions evictions) {
+	WrappingAdvice(String manager, CacheNames names, DirectEvictions evictions, Substitutes substitutes,
+			UnwrappedBeans unwrapped) {
 		this.manager = manager;
 		this.names = names;
 		this.evictions = evictions;
+		this.substitutes = substitutes;
+		this.unwrapped = unwrapped;
 	}
 
 	/**
@@ -86,13 +93,14 @@ public final class WrappingAdvice implements MethodInterceptor {
 		if (name != null) {
 			this.names.returnedFor(name, cache);
 		}
-		if (!isCovered(cache)) {
+		if (!isCovered(cache, this.names)) {
 			return result;
 		}
 		if (name != null) {
 			reportUse(target, name, cache);
 		}
-		return wrap(cache);
+		Cache wrapper = wrap(cache, target);
+		return call.getMethod().getReturnType().isInstance(wrapper) ? wrapper : cache;
 	}
 
 	/**
@@ -133,17 +141,17 @@ public final class WrappingAdvice implements MethodInterceptor {
 			.stream()
 			.filter((name) -> all || Arrays.asList(call.getArguments()).contains(name))
 			.flatMap((name) -> Stream.ofNullable(target.getCache(name)))
-			.filter((cache) -> isCovered(cache) && CacheDecorators.unwrap(cache) == cache)
+			.filter((cache) -> isCovered(cache, this.names) && CacheDecorators.unwrap(cache) == cache)
 			.toList();
 	}
 
 	/**
 	 * A mock has neither a name nor a native cache.
 	 */
-	private boolean isCovered(Cache cache) {
+	static boolean isCovered(Cache cache, CacheNames names) {
 		try {
-			return cache.getName() != null && this.names.includes(cache.getName()) && cache.getNativeCache() != null
-					&& this.names.whySkipped(cache) == null;
+			return cache.getName() != null && names.includes(cache.getName()) && cache.getNativeCache() != null
+					&& names.whySkipped(cache) == null;
 		}
 		catch (UnsupportedOperationException ex) {
 			// It has no native cache, which ManagedCaches reports
@@ -151,35 +159,50 @@ public final class WrappingAdvice implements MethodInterceptor {
 		}
 	}
 
-	private Cache wrap(Cache cache) {
+	private Cache wrap(Cache cache, CacheManager target) {
 		Cache inner = CacheDecorators.withoutTransactions(cache);
-		if (inner instanceof CacheWrapper || this.unwrappable.contains(inner.getClass())) {
+		String obstacle = this.unwrappable.get(inner.getClass());
+		// Start-up checks each cache. Afterwards one warning serves the whole class.
+		if (obstacle != null && !this.unwrapped.isChecked()) {
+			report(cache, obstacle);
+		}
+		if (inner instanceof CacheWrapper || obstacle != null) {
 			return cache;
 		}
 		Cache known = known(cache);
-		return (known != null) ? known : create(cache);
+		return (known != null) ? known : create(cache, target);
 	}
 
 	private @Nullable Cache known(Cache cache) {
 		WeakReference<Cache> reference = this.wrappers.get(new StoreKey(cache));
 		Cache wrapper = (reference != null) ? reference.get() : null;
-		return (wrapper != null && cache.getClass().isInstance(wrapper) && CacheDecorators
+		return (wrapper != null && isDecorated(wrapper) == isDecorated(cache) && CacheDecorators
 			.unwrap(CacheDecorators.withoutTransactions(wrapper)) == CacheDecorators.withoutTransactions(cache))
 					? wrapper : null;
 	}
 
-	private Cache create(Cache cache) {
+	private static boolean isDecorated(Cache cache) {
+		return CacheDecorators.withoutTransactions(cache) != cache;
+	}
+
+	private Cache create(Cache cache, CacheManager target) {
 		try {
-			return remember(cache, CacheDecorators.insideTransactions(cache,
-					(inner) -> CacheWrappers.wrap(inner, this.evictions::viewOf)));
+			return remember(cache, CacheDecorators.insideTransactions(cache, (inner) -> this.substitutes.create(inner,
+					ClassUtils.getUserClass(target), () -> CacheWrappers.wrap(inner, this.evictions::viewOf))));
 		}
 		catch (AopConfigException ex) {
 			Class<?> type = CacheDecorators.withoutTransactions(cache).getClass();
-			if (this.unwrappable.add(type)) {
-				this.evictions.notWrapped("a cache of the class %s, such as '%s' of '%s',".formatted(type.getName(),
-						LogText.sanitize(cache.getName()), this.manager), ex.getMessage());
+			String obstacle = String.valueOf(ex.getMessage());
+			if (this.unwrappable.putIfAbsent(type, obstacle) == null) {
+				report(cache, obstacle);
 			}
 			return cache;
+		}
+	}
+
+	private void report(Cache cache, String obstacle) {
+		if (!Substitutes.isMock(cache)) {
+			this.unwrapped.cacheOf(this.manager, cache.getName(), obstacle);
 		}
 	}
 

@@ -105,7 +105,7 @@ abstract class AbstractCacheContract {
 	@ParameterizedTest
 	@MethodSource("subjects")
 	void eachKindOfEvictionShouldBeSentOnceAndNotEchoedByTheReceiver(Subject subject) {
-		Stream.of(Way.values()).filter((way) -> subject.isWrapped() || !way.isDirect()).forEach((way) -> {
+		Stream.of(Way.values()).filter((way) -> subject.direct() || !way.isDirect()).forEach((way) -> {
 			long echoes = Changes.sent(this.receiver.context);
 			assertDrops(subject, "a", way.clears() || subject.hasWriter(), () -> {
 				long sent = Changes.sent(this.sender.context);

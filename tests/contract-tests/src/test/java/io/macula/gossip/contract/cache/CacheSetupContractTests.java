@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -96,12 +95,6 @@ class CacheSetupContractTests {
 				"macula.gossip.cache.direct-evictions=false");
 		prices(context).evict("a");
 		assertThat(Changes.sent(context)).isZero();
-		assertThat(Warnings.in(output)).isEmpty();
-	}
-
-	@Test
-	void managerThatOnlyAnnotationsUseShouldNeedNoProxy(CapturedOutput output) {
-		start(new FinalManager(), PRICES);
 		assertThat(Warnings.in(output)).isEmpty();
 	}
 
@@ -176,30 +169,6 @@ class CacheSetupContractTests {
 		}
 		assertThat(Changes.sent(receiver)).isZero();
 		assertThat(Warnings.in(output)).isEmpty();
-	}
-
-	static Stream<Arguments> unwrappable() {
-		return Stream.of(Arguments.of(new FinalManager(), "manager 'own'", "class is final"),
-				Arguments.of(Store.CACHE2K.create("prices", Option.PLAIN, new SideEffects(), null), "manager 'own'",
-						"addCaches is final"),
-				Arguments.of(new OpenFieldManager(), "manager 'own'", "field tenant"),
-				Arguments.of(managerOf(new ConcurrentMapCache("prices") {
-				}), "'prices' of 'own'", "is final"));
-	}
-
-	@ParameterizedTest
-	@MethodSource("unwrappable")
-	void starterShouldWarnWhenItCannotWrapACacheOrCacheManager(CacheManager manager, String subject, String reason,
-			CapturedOutput output) {
-		ApplicationContext context = this.cluster.start(Changes.class, (beans) -> {
-			beans.registerBean("own", CacheManager.class, () -> manager);
-			beans.registerBean(Injected.class);
-		}, PRICES);
-		assertThat(prices(context)).isSameAs(manager.getCache("prices"));
-		assertThat(Warnings.in(output)).filteredOn((line) -> !line.contains("Assuming"))
-			.singleElement()
-			.asString()
-			.contains(subject, reason, "ClusterCaches");
 	}
 
 	@Test
@@ -367,14 +336,6 @@ class CacheSetupContractTests {
 
 	}
 
-	static final class FinalManager extends ConcurrentMapCacheManager {
-
-		FinalManager() {
-			super("prices");
-		}
-
-	}
-
 	/**
 	 * Keeps separate caches for each tenant. Each thread stands for one tenant.
 	 */
@@ -414,16 +375,6 @@ class CacheSetupContractTests {
 		@Override
 		public Cache getCache(String name) {
 			return new Traced(super.getCache(name));
-		}
-
-	}
-
-	static class OpenFieldManager extends ConcurrentMapCacheManager {
-
-		String tenant = "acme";
-
-		OpenFieldManager() {
-			super("prices");
 		}
 
 	}

@@ -115,10 +115,13 @@ class CachingOffContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "prices", "*" })
-	void whenDirectEvictionsCannotBeSentShouldWarn(String names, CapturedOutput output) {
-		this.cluster.start(Shop.class, (beans) -> beans.registerBean(FinalManager.class, FinalManager::new),
+	void directEvictionThroughAFinalManagerShouldBeSent(String names, CapturedOutput output) {
+		ApplicationContext context = this.cluster.start(Shop.class,
+				(beans) -> beans.registerBean(FinalManager.class, FinalManager::new),
 				"macula.gossip.cache.names=" + names, "macula.gossip.cache.direct-evictions=true");
-		assertThat(Warnings.in(output)).singleElement().asString().contains("cannot be wrapped", "final");
+		prices(context).evict(BOOK);
+		assertThat(Changes.sent(context)).isOne();
+		assertThat(Warnings.in(output)).isEmpty();
 	}
 
 	private ApplicationContext start(String names, Boolean direct, String caches) {

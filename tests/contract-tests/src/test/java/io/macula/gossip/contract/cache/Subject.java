@@ -15,14 +15,6 @@ record Subject(Store store, Option option, boolean direct) {
 			.toList();
 	}
 
-	/**
-	 * Return whether the starter wraps the cache manager. The starter cannot wrap the
-	 * cache2k manager, because that class has a final method.
-	 */
-	boolean isWrapped() {
-		return this.direct && (this.store != Store.CACHE2K || this.option == Option.TRANSACTION_AWARE);
-	}
-
 	boolean hasWriter() {
 		return this.option == Option.WRITER || this.option == Option.NATIVE_WRITER;
 	}
