@@ -11,8 +11,16 @@ import java.util.List;
  * restarted receiver starts from
  * @param last the number up to which the sender will send nothing more
  * @param entries the items, in order
+ * @param earlierAge how many milliseconds ago the sender published the last item that it
+ * did not number, because the destination was not connected; or {@link #NONE}
  */
-record Batch(long stream, long confirmed, long last, List<Entry> entries) {
+record Batch(long stream, long confirmed, long last, List<Entry> entries, long earlierAge) {
+
+	static final long NONE = -1;
+
+	Batch(long stream, long confirmed, long last, List<Entry> entries) {
+		this(stream, confirmed, last, entries, NONE);
+	}
 
 	/**
 	 * An item and its number.

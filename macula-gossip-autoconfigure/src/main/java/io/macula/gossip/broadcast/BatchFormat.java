@@ -25,7 +25,8 @@ import org.springframework.util.Assert;
  * <code>{batch, Stream, Confirmed, First, Last, [Item]}</code>. BEAM nodes, and a node
  * whose kind is not known yet, get a map with the binary keys {@code stream},
  * {@code confirmed}, {@code last} and {@code events}. There, an event is a map with
- * {@code name} and {@code data}.
+ * {@code name} and {@code data}. A batch that reports earlier items has their age as a
+ * seventh element, or under {@code earlier}.
  *
  * @see PackedItem
  * @see Confirmation
@@ -52,12 +53,17 @@ public final class BatchFormat {
 	 * Return a message for a JVM node with one item that has no number.
 	 */
 	public static Term single(Item item) {
-		return packed(new PackedBatch(0, 0, 0, 0, List.of(PackedItem.of(item).binary())));
+		return packed(new PackedBatch(0, 0, 0, 0, List.of(PackedItem.of(item).binary()), Batch.NONE));
 	}
 
 	private static Term packed(PackedBatch batch) {
-		return TupleTerm.of(PACKED, IntegerTerm.of(batch.stream()), IntegerTerm.of(batch.confirmed()),
-				IntegerTerm.of(batch.first()), IntegerTerm.of(batch.last()), ListTerm.of(batch.items()));
+		List<Term> elements = new ArrayList<>(
+				List.of(PACKED, IntegerTerm.of(batch.stream()), IntegerTerm.of(batch.confirmed()),
+						IntegerTerm.of(batch.first()), IntegerTerm.of(batch.last()), ListTerm.of(batch.items())));
+		if (batch.earlierAge() != Batch.NONE) {
+			elements.add(IntegerTerm.of(batch.earlierAge()));
+		}
+		return TupleTerm.of(elements.toArray(Term[]::new));
 	}
 
 	private Term map(Batch batch) {
@@ -67,8 +73,12 @@ public final class BatchFormat {
 			events.add(Term.of(Map.of("sequence", entry.sequence(), "name", item.name(), "data", data(item), "headers",
 					item.headers())));
 		}
-		return Term.of(Map.of("stream", batch.stream(), "confirmed", batch.confirmed(), "last", batch.last(), "events",
-				ListTerm.of(events)));
+		Map<String, Object> map = new HashMap<>(Map.of("stream", batch.stream(), "confirmed", batch.confirmed(), "last",
+				batch.last(), "events", ListTerm.of(events)));
+		if (batch.earlierAge() != Batch.NONE) {
+			map.put("earlier", batch.earlierAge());
+		}
+		return Term.of(map);
 	}
 
 	Term data(Item item) {
@@ -84,7 +94,8 @@ public final class BatchFormat {
 		if (term instanceof TupleTerm tuple && tuple.size() >= 6 && tuple.get(0).equals(PACKED)
 				&& tuple.get(5) instanceof ListTerm items) {
 			return new PackedBatch(number(tuple.get(1)), number(tuple.get(2)), number(tuple.get(3)),
-					number(tuple.get(4)), items.elements().stream().map(BatchFormat::binary).toList())
+					number(tuple.get(4)), items.elements().stream().map(BatchFormat::binary).toList(),
+					age((tuple.size() > 6) ? tuple.get(6) : null))
 				.unpack();
 		}
 		if (!(term instanceof MapTerm map)) {
@@ -104,7 +115,8 @@ public final class BatchFormat {
 				refused.accept(ex);
 			}
 		}
-		return new Batch(number(get(map, "stream")), number(get(map, "confirmed")), number(get(map, "last")), entries);
+		return new Batch(number(get(map, "stream")), number(get(map, "confirmed")), number(get(map, "last")), entries,
+				age(get(map, "earlier")));
 	}
 
 	/**
@@ -166,6 +178,10 @@ public final class BatchFormat {
 	private static @Nullable Term get(MapTerm map, String key) {
 		Term value = map.get(BinaryTerm.ofUtf8(key));
 		return (value != null) ? value : map.get(AtomTerm.of(key));
+	}
+
+	private static long age(@Nullable Term term) {
+		return (term != null) ? number(term) : Batch.NONE;
 	}
 
 	static long number(@Nullable Term term) {

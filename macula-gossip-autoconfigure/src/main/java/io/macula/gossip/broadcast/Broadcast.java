@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.GossipEvent;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.GossipStatus;
 import io.macula.gossip.NodeDownEvent;
@@ -70,11 +72,18 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 
 	private final EventOrder order;
 
+	private final LostSenders lostSenders;
+
 	private final long stream = Outbox.newStream();
 
 	private volatile @Nullable Receiver receiver;
 
 	private volatile @Nullable Inbox inbox;
+
+	/**
+	 * The {@link System#nanoTime()} at which the application began to create its beans.
+	 */
+	private volatile long startedAt = System.nanoTime();
 
 	private volatile boolean running;
 
@@ -92,7 +101,8 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 		this.timer = new ChannelTimer(channel);
 		BatchSender sender = new BatchSender(cluster, channel.process(), this.format);
 		boolean counts = policy.has(ChannelPolicy.Option.COUNTS_EARLIER_ITEMS);
-		this.order = new EventOrder(cluster, this.timer, this.statistics);
+		this.order = new EventOrder(cluster, new SendQueue(this.timer, this.statistics), this::arrivedAt);
+		this.lostSenders = new LostSenders(cluster, counts, this::mayHaveMissed);
 		this.destinations = new Destinations(cluster, (node) -> new Outbox(node, counts ? this.stream : Outbox
 			.newStream(), sender, this.timer, System::nanoTime), counts, () -> this.statistics.warn("early", "",
 					"Too much was published on the channel '%s' while this node is joining. Nodes that connect later miss the rest, and are told so. Wait for a future every few hundred events."
@@ -113,7 +123,7 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 	public void open(Receiver receiver) {
 		Mocks.messengerOf(this.cluster).ifPresent((messenger) -> {
 			Inbox inbox = new Inbox(receiver, this.thread, this.statistics,
-					ServiceInternals.of(this.cluster).watchListeners("cluster " + this.policy.items()));
+					ServiceInternals.of(this.cluster).watchListeners("cluster " + this.policy.items()), this.startedAt);
 			this.receiver = receiver;
 			this.inbox = inbox;
 			messenger.register(this.channel.process(), new BatchHandler(this.channel, this.format, this.trust, inbox,
@@ -293,6 +303,11 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 
 	@Override
 	public void setApplicationContext(ApplicationContext context) {
+		for (ApplicationContext each = context; each != null; each = each.getParent()) {
+			long uptime = Math.max(0, System.currentTimeMillis() - each.getStartupDate());
+			long startedAt = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(uptime);
+			this.startedAt = (startedAt - this.startedAt < 0) ? startedAt : this.startedAt;
+		}
 		ServiceInternals.of(this.cluster).observe(context, this::membershipChanged);
 	}
 
@@ -301,6 +316,9 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 	 * ready.
 	 */
 	private void membershipChanged(ApplicationEvent event) {
+		if (event instanceof GossipEvent up && (up instanceof NodeUpEvent || up instanceof NodeMetadataEvent)) {
+			this.lostSenders.up(up.getNode());
+		}
 		if (event instanceof NodeUpEvent || event instanceof NodeMetadataEvent || event instanceof NodeReadinessEvent) {
 			this.destinations.connected().forEach(Outbox::send);
 		}
@@ -311,7 +329,20 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 					&& !ServiceInternals.of(this.cluster).wasUntrusted(down)) {
 				inbox.disconnected(down.getNode());
 			}
+			this.lostSenders.down(down);
 		}
+	}
+
+	private void mayHaveMissed(NodeName sender) {
+		Inbox inbox = this.inbox;
+		if (inbox != null && this.running) {
+			inbox.mayHaveMissed(sender);
+		}
+	}
+
+	private long arrivedAt() {
+		Inbox inbox = this.inbox;
+		return (inbox != null) ? inbox.arrivedAt() : System.nanoTime();
 	}
 
 	@Override
@@ -339,6 +370,7 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 
 	@Override
 	public void stop() {
+		this.order.flush();
 		if (!this.joining.await()) {
 			this.statistics.warn("unjoined", "",
 					"Leaving before this node has found the others; what it published on the channel '%s' may be lost."

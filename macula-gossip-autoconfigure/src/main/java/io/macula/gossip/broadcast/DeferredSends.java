@@ -1,39 +1,31 @@
 package io.macula.gossip.broadcast;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * The events that wait for the end of one method, in order. Thread-safe.
+ * The end of one method, for which the events that it publishes wait. Thread-safe.
  */
 public final class DeferredSends {
 
-	private final List<Runnable> sends = new ArrayList<>();
-
-	private boolean released;
+	private final CompletableFuture<Boolean> released = new CompletableFuture<>();
 
 	/**
-	 * Keep a send, or make it if the others have been released.
-	 * @return whether it is the first that is kept
+	 * Let the events go, and defer no further ones.
+	 * @return whether this is the first call
 	 */
-	synchronized boolean add(Runnable send) {
-		if (this.released) {
-			send.run();
-			return false;
-		}
-		return this.sends.add(send) && this.sends.size() == 1;
+	public boolean release() {
+		return this.released.complete(true);
+	}
+
+	boolean isReleased() {
+		return this.released.isDone();
 	}
 
 	/**
-	 * Make the sends, and keep no further ones.
-	 * @return whether there were any
+	 * Run a task on the releasing thread, or now if the events have been released.
 	 */
-	public synchronized boolean release() {
-		List<Runnable> due = List.copyOf(this.sends);
-		this.released = true;
-		this.sends.clear();
-		due.forEach(Runnable::run);
-		return !due.isEmpty();
+	void onRelease(Runnable task) {
+		this.released.thenRun(task);
 	}
 
 }

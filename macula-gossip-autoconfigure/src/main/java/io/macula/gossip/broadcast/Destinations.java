@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
@@ -38,6 +39,13 @@ final class Destinations {
 	private final Map<NodeName, Destination> silent = new LinkedHashMap<>();
 
 	private final Map<Audience, Long> published = new HashMap<>();
+
+	/**
+	 * When the last item was published that a new node would not get.
+	 */
+	private final Map<Audience, Long> lastSentAt = new HashMap<>();
+
+	private final Map<Audience, Long> lastHeldAt = new HashMap<>();
 
 	private final HeldItems held = new HeldItems();
 
@@ -73,6 +81,9 @@ final class Destinations {
 		}
 		this.published.merge(audience, 1L, Long::sum);
 		this.count++;
+		if (!this.countsEarlierItems) {
+			((hold != Joining.Hold.NO) ? this.lastHeldAt : this.lastSentAt).put(audience, System.nanoTime());
+		}
 		List<Outbox> offered = new ArrayList<>(this.connected.size());
 		this.connected.forEach((node, destination) -> {
 			if (audience.includes(destination.application)) {
@@ -138,6 +149,8 @@ final class Destinations {
 			update();
 		}
 		this.held.clear();
+		this.lastHeldAt.forEach((audience, time) -> this.lastSentAt.merge(audience, time, Destinations::later));
+		this.lastHeldAt.clear();
 		return this.held.takeReceipts((audience) -> true);
 	}
 
@@ -184,6 +197,9 @@ final class Destinations {
 			Destination known = gone.remove(node.name());
 			if (known != null) {
 				// A BEAM node publishes its application after it is up
+				if (known.application == null && node.application() != null) {
+					reportEarlier(node, known.outbox, Stream.of(Audience.of(node.application())));
+				}
 				known.application = node.application();
 			}
 			else if (!node.name().equals(this.cluster.getNodeName())) {
@@ -207,9 +223,23 @@ final class Destinations {
 			destination.outbox.connected(this.countsEarlierItems
 					? publishedFor(node.application()) - this.held.count(node.application()) : 0);
 			this.held.offerTo(destination.outbox, node.application());
+			reportEarlier(node, destination.outbox, Stream.of(Audience.ALL, Audience.of(node.application())));
 		}
 		destination.application = node.application();
 		this.connected.put(node.name(), destination);
+	}
+
+	private void reportEarlier(GossipNode node, Outbox outbox, Stream<Audience> audiences) {
+		audiences.filter(this.lastSentAt::containsKey)
+			.map(this.lastSentAt::get)
+			.reduce(Destinations::later)
+			.filter((time) -> !(this.cluster.getMessenger() instanceof ProcessDirectory directory
+					&& directory.isBeamNode(node.name())))
+			.ifPresent(outbox::reportEarlier);
+	}
+
+	private static long later(long first, long second) {
+		return (first - second > 0) ? first : second;
 	}
 
 	private void disconnect(NodeName node, Destination destination) {

@@ -1,10 +1,11 @@
 package io.macula.gossip.broadcast;
 
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
@@ -20,21 +21,19 @@ public final class EventOrder {
 
 	private static final String HEADER = "macula-evictions";
 
-	private static final Duration MAX_DEFERRAL = Duration.ofSeconds(1);
-
 	private final GossipClusterService cluster;
 
-	private final ChannelTimer timer;
+	private final SendQueue queue;
 
-	private final Statistics statistics;
+	private final LongSupplier arrival;
 
 	private volatile @Nullable Evictions evictions;
 
 	private volatile Announced announced = new Announced(0, List.of());
 
-	EventOrder(GossipClusterService cluster, ChannelTimer timer, Statistics statistics) {
-		this.timer = timer;
-		this.statistics = statistics;
+	EventOrder(GossipClusterService cluster, SendQueue queue, LongSupplier arrival) {
+		this.queue = queue;
+		this.arrival = arrival;
 		this.cluster = cluster;
 	}
 
@@ -47,33 +46,30 @@ public final class EventOrder {
 
 	/**
 	 * Send an event after the evictions that this thread owes. That is at once, unless a
-	 * key depends on the result of a method in progress.
+	 * key depends on the result of a method in progress, or an earlier event still waits
+	 * for such a method.
+	 * @param item the event
 	 * @param send sends the event
 	 * @param waiting takes what a caller must run before it waits for the event's outcome
+	 * @param combined whether a future that would not run that depends on the outcome
 	 */
-	public void send(Runnable send, Consumer<Runnable> waiting) {
+	public void send(Item item, Runnable send, Consumer<Runnable> waiting, BooleanSupplier combined) {
 		Evictions evictions = this.evictions;
 		if (evictions != null) {
 			evictions.sendOwed();
 		}
 		DeferredSends deferred = (evictions != null) ? evictions.awaitingResult() : null;
-		if (deferred == null) {
-			send.run();
-			return;
+		if (deferred != null) {
+			waiting.accept(deferred::release);
 		}
-		waiting.accept(deferred::release);
-		// The method may be waiting for the event in a way that its future cannot see
-		if (deferred.add(send) && !this.timer.schedule(() -> releaseLate(deferred), MAX_DEFERRAL.toNanos())) {
-			deferred.release();
-		}
+		this.queue.add(item, send, deferred, combined);
 	}
 
-	private void releaseLate(DeferredSends deferred) {
-		if (deferred.release()) {
-			this.statistics.warn("deferred", "",
-					"Sent an event before its method's cache eviction, whose key uses #result, because the method did not return within %d s. Use its arguments in the key, or publish after the method."
-						.formatted(MAX_DEFERRAL.toSeconds()));
-		}
+	/**
+	 * Send the deferred events, because the node is about to leave.
+	 */
+	void flush() {
+		this.queue.flush();
 	}
 
 	/**
@@ -101,13 +97,14 @@ public final class EventOrder {
 	}
 
 	/**
-	 * Wait for the evictions that a received item follows.
+	 * Wait for the evictions that a received item follows. Called by the {@link Receiver}
+	 * while it handles that item.
 	 */
 	public void await(NodeName sender, Item item) {
 		Evictions evictions = this.evictions;
 		String position = (evictions != null) ? item.headers().get(HEADER) : null;
 		if (evictions != null && position != null) {
-			evictions.await(sender, Position.parse(position), System.nanoTime());
+			evictions.await(sender, Position.parse(position), this.arrival.getAsLong());
 		}
 	}
 

@@ -55,6 +55,21 @@ final class Inbox {
 	 */
 	private final Set<NodeName> departures = new HashSet<>();
 
+	/**
+	 * The nodes whose loss of unknown size is queued, each once.
+	 */
+	private final Set<NodeName> uncounted = new HashSet<>();
+
+	/**
+	 * The {@link System#nanoTime()} before which the application had loaded no state.
+	 */
+	private final long startedAt;
+
+	/**
+	 * When the item arrived that the receiver is handling. Used by the channel's thread.
+	 */
+	private long arrivedAt;
+
 	private int bytes;
 
 	private boolean working;
@@ -64,7 +79,8 @@ final class Inbox {
 	 */
 	private boolean blocked;
 
-	Inbox(Receiver receiver, Executor thread, Statistics statistics, ListenerWatch watch) {
+	Inbox(Receiver receiver, Executor thread, Statistics statistics, ListenerWatch watch, long startedAt) {
+		this.startedAt = startedAt;
 		this.watch = watch;
 		this.receiver = receiver;
 		this.thread = new RetryingExecutor(thread);
@@ -76,8 +92,9 @@ final class Inbox {
 	 * @return how many of its first items were queued
 	 */
 	synchronized int accept(NodeName node, Batch batch) throws InterruptedException {
-		Sender sender = sender(node, batch);
-		long deadline = System.nanoTime() + ROOM_TIMEOUT.toNanos();
+		long now = System.nanoTime();
+		Sender sender = begin(node, batch, now);
+		long deadline = now + ROOM_TIMEOUT.toNanos();
 		int accepted = 0;
 		for (Batch.Entry entry : batch.entries()) {
 			Item item = entry.item();
@@ -85,7 +102,7 @@ final class Inbox {
 				missed(node, sender, (batch.stream() == 0) ? batch.entries().size() - accepted : 0);
 				break;
 			}
-			add(node, sender, entry);
+			add(node, sender, entry, now);
 			accepted++;
 		}
 		finish(node, sender, batch, accepted);
@@ -99,20 +116,44 @@ final class Inbox {
 		if (this.bytes + batch.entries().stream().mapToLong((entry) -> entry.item().size()).sum() > MAX_BYTES) {
 			return false;
 		}
-		Sender sender = sender(node, batch);
-		batch.entries().forEach((entry) -> add(node, sender, entry));
+		long now = System.nanoTime();
+		Sender sender = begin(node, batch, now);
+		batch.entries().forEach((entry) -> add(node, sender, entry, now));
 		finish(node, sender, batch, batch.entries().size());
 		return true;
 	}
 
-	private void add(NodeName node, Sender sender, Batch.Entry entry) {
+	/**
+	 * An item from before the application's start is no loss, because the state that the
+	 * application has loaded is newer.
+	 */
+	private Sender begin(NodeName node, Batch batch, long now) {
+		if (batch.earlierAge() != Batch.NONE
+				&& batch.earlierAge() <= TimeUnit.NANOSECONDS.toMillis(now - this.startedAt)) {
+			mayHaveMissed(node);
+		}
+		return sender(node, batch);
+	}
+
+	private void add(NodeName node, Sender sender, Batch.Entry entry, long now) {
 		if (sender.stream != 0) {
 			missed(node, sender, entry.sequence() - sender.last - 1);
 			sender.last = Math.max(sender.last, entry.sequence());
 			sender.received.add(entry.sequence(), entry.sequence());
 		}
 		sender.gap = null;
-		add(entry.item().size(), () -> this.receiver.received(node, entry.item()));
+		add(entry.item().size(), () -> {
+			this.arrivedAt = now;
+			this.receiver.received(node, entry.item());
+		});
+	}
+
+	/**
+	 * Return the {@link System#nanoTime()} at which the item arrived that the receiver is
+	 * handling on this thread.
+	 */
+	long arrivedAt() {
+		return this.arrivedAt;
 	}
 
 	private void finish(NodeName node, Sender sender, Batch batch, int accepted) {
@@ -171,6 +212,17 @@ final class Inbox {
 					this.departures.remove(node.name());
 				}
 				this.receiver.disconnected(node);
+			});
+		}
+	}
+
+	synchronized void mayHaveMissed(NodeName node) {
+		if (this.uncounted.add(node)) {
+			add(0, () -> {
+				synchronized (this) {
+					this.uncounted.remove(node);
+				}
+				this.receiver.mayHaveMissed(node);
 			});
 		}
 	}

@@ -83,6 +83,16 @@ final class Outbox {
 	 */
 	private boolean failing;
 
+	/**
+	 * When the last item was published that the node was too late for.
+	 */
+	private long earlierAt;
+
+	/**
+	 * Whether the next call must report {@link #earlierAt}.
+	 */
+	private boolean earlierDue;
+
 	private boolean retryScheduled;
 
 	private long retryDelay = MIN_RETRY_NANOS;
@@ -117,6 +127,15 @@ final class Outbox {
 		this.last += missed;
 		this.failing = false;
 		this.kind = ReceiverKind.UNKNOWN;
+	}
+
+	/**
+	 * Tell the node when the last item was published that it was too late for. Only the
+	 * node knows whether it was running by then.
+	 */
+	synchronized void reportEarlier(long publishedAt) {
+		this.earlierAt = publishedAt;
+		this.earlierDue = true;
 	}
 
 	/**
@@ -204,7 +223,7 @@ final class Outbox {
 		this.sending = false;
 		long now = this.clock.getAsLong();
 		boolean streaming = this.kind == ReceiverKind.STREAMING;
-		long untilCall = (this.covered < this.last || !this.queue.isEmpty())
+		long untilCall = (this.covered < this.last || !this.queue.isEmpty() || this.earlierDue)
 				? this.window.untilCall(this.queuedBytes, this.awaited || !streaming, now) : SendWindow.NEVER;
 		long delay = Math.min(untilCall, streaming ? this.window.untilSend(this.queuedBytes, now) : SendWindow.NEVER);
 		// Without a timer, what would be due later is due now
@@ -213,7 +232,7 @@ final class Outbox {
 		}
 		boolean call = untilCall <= Math.max(0, delay);
 		int bytesBefore = this.queuedBytes;
-		PackedBatch batch = takeBatch();
+		PackedBatch batch = takeBatch(call ? takeEarlierAge(now) : Batch.NONE);
 		this.window.sent(bytesBefore - this.queuedBytes, call, now);
 		if (call) {
 			this.covered = batch.last();
@@ -249,7 +268,13 @@ final class Outbox {
 		send();
 	}
 
-	private PackedBatch takeBatch() {
+	private long takeEarlierAge(long now) {
+		long age = this.earlierDue ? TimeUnit.NANOSECONDS.toMillis(Math.max(0, now - this.earlierAt)) : Batch.NONE;
+		this.earlierDue = false;
+		return age;
+	}
+
+	private PackedBatch takeBatch(long earlierAge) {
 		long first = firstUnsent();
 		List<BinaryTerm> items = new ArrayList<>();
 		int size = 0;
@@ -261,7 +286,7 @@ final class Outbox {
 			this.unconfirmed.add(new Sent(next.sequence(), next.receipt()));
 		}
 		this.queuedBytes -= size;
-		return new PackedBatch(this.stream, this.confirmed, first, firstUnsent() - 1, items);
+		return new PackedBatch(this.stream, this.confirmed, first, firstUnsent() - 1, items, earlierAge);
 	}
 
 	private long firstUnsent() {
@@ -290,6 +315,7 @@ final class Outbox {
 		synchronized (this) {
 			this.window.failed();
 			this.failing = true;
+			this.earlierDue |= batch.earlierAge() != Batch.NONE;
 			this.covered = this.confirmed;
 			this.kind = ReceiverKind.UNKNOWN;
 			this.unconfirmed.forEach((item) -> ended.add(item.receipt()));

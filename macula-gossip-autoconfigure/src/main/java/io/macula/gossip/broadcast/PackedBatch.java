@@ -13,8 +13,9 @@ import io.macula.gossip.etf.BinaryTerm;
  * @param first the number of the first item
  * @param last the number up to which the sender will send nothing more
  * @param items the {@link PackedItem encoded items}, in order
+ * @param earlierAge as in a {@link Batch}
  */
-record PackedBatch(long stream, long confirmed, long first, long last, List<BinaryTerm> items) {
+record PackedBatch(long stream, long confirmed, long first, long last, List<BinaryTerm> items, long earlierAge) {
 
 	/**
 	 * Decode the items.
@@ -25,7 +26,7 @@ record PackedBatch(long stream, long confirmed, long first, long last, List<Bina
 		for (BinaryTerm item : this.items) {
 			entries.add(new Batch.Entry(this.first + entries.size(), PackedItem.unpack(item)));
 		}
-		return new Batch(this.stream, this.confirmed, this.last, entries);
+		return new Batch(this.stream, this.confirmed, this.last, entries, this.earlierAge);
 	}
 
 }

@@ -18,6 +18,15 @@ public interface Receiver {
 	void missed(NodeName sender, long count);
 
 	/**
+	 * An unknown number of a sender's items may have been lost: it sent them while this
+	 * application was starting, or it was lost and has been replaced.
+	 * @param sender the sender
+	 */
+	default void mayHaveMissed(NodeName sender) {
+		missed(sender, 1);
+	}
+
+	/**
 	 * A node went down. What it had delivered has been received.
 	 * @param node the node
 	 */

@@ -1,5 +1,8 @@
 package io.macula.gossip.broadcast;
 
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 import io.macula.gossip.support.OptionalClass;
@@ -35,7 +38,8 @@ public final class Transactions {
 	/**
 	 * Run an action after the commit, or at once if there is no transaction.
 	 * @param action the action
-	 * @param otherwise runs instead after a rollback or a failed commit
+	 * @param otherwise runs instead after a rollback, also one to an earlier savepoint,
+	 * or after a failed commit
 	 * @return whether there is a transaction
 	 */
 	public static boolean afterCommit(Runnable action, Runnable otherwise) {
@@ -82,6 +86,17 @@ public final class Transactions {
 	 */
 	private static final class Synchronization implements TransactionSynchronization {
 
+		/** Orders the registrations and the savepoints. */
+		private static final AtomicLong clock = new AtomicLong();
+
+		/**
+		 * When this thread's savepoints were set. One is missing if its transaction had
+		 * no such synchronization yet.
+		 */
+		private static final ThreadLocal<Map<Object, Long>> savepoints = ThreadLocal.withInitial(WeakHashMap::new);
+
+		private final long registeredAt = clock.incrementAndGet();
+
 		private final Runnable action;
 
 		private final Runnable otherwise;
@@ -90,6 +105,8 @@ public final class Transactions {
 
 		/** JTA can report the end on another thread. */
 		private volatile boolean committed;
+
+		private volatile boolean undone;
 
 		private Synchronization(Runnable action, Runnable otherwise, int order) {
 			this.order = order;
@@ -123,6 +140,18 @@ public final class Transactions {
 		}
 
 		@Override
+		public void savepoint(Object savepoint) {
+			savepoints.get().put(savepoint, clock.get());
+		}
+
+		@Override
+		public void savepointRollback(Object savepoint) {
+			if (savepoints.get().getOrDefault(savepoint, 0L) < this.registeredAt) {
+				this.undone = true;
+			}
+		}
+
+		@Override
 		public void afterCommit() {
 			this.committed = true;
 		}
@@ -130,7 +159,7 @@ public final class Transactions {
 		@Override
 		public void afterCompletion(int status) {
 			boolean succeeded = status == STATUS_COMMITTED || (status == STATUS_UNKNOWN && this.committed);
-			(succeeded ? this.action : this.otherwise).run();
+			((succeeded && !this.undone) ? this.action : this.otherwise).run();
 		}
 
 	}

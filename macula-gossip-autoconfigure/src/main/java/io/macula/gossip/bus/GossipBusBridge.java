@@ -98,18 +98,20 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 		String name = event.getClass().getSimpleName();
 		byte[] json = this.json.get().mapper().writeValueAsBytes(event);
 		this.json.get().types().check(event.getClass());
-		this.broadcast.order().send(() -> send(name, json), (release) -> {
+		Item item = new Item(name, json);
+		this.broadcast.checkSize(item);
+		this.broadcast.order().send(item, () -> send(item), (release) -> {
 			// Nobody waits for a bus event
-		});
+		}, () -> false);
 	}
 
-	private void send(String name, byte[] json) {
-		this.broadcast.send(new Item(name, json), Audience.ALL)
+	private void send(Item item) {
+		this.broadcast.send(item, Audience.ALL)
 			.thenAccept((receipt) -> receipt.unreachable()
 				.forEach((node) -> this.broadcast.statistics()
 					.warn("unreachable", node.value(),
 							"The bus event %s did not reach %s: its link is lost or overloaded, or it does not run the bus."
-								.formatted(name, node))));
+								.formatted(item.name(), node))));
 	}
 
 	@Override
@@ -124,6 +126,12 @@ public final class GossipBusBridge implements BusBridge, Receiver, SmartInitiali
 	@Override
 	public void missed(NodeName sender, long count) {
 		logger.warn("Missed %d bus events from %s. If one was a refresh, refresh this node.".formatted(count, sender));
+	}
+
+	@Override
+	public void mayHaveMissed(NodeName sender) {
+		logger.info("This node may have missed bus events from %s. If one was a refresh, refresh this node."
+			.formatted(sender));
 	}
 
 	private @Nullable RemoteApplicationEvent read(NodeName sender, Item item) {

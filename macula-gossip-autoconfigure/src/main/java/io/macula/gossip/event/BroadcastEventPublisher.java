@@ -180,13 +180,13 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 			// second connection while the first is still held, which can exhaust the
 			// pool.
 			Runnable later = (here && afterCommit) ? this.observations.inCurrentScope(local) : null;
-			this.broadcast.order().send(() -> {
+			this.broadcast.order().send(item, () -> {
 				sendToOthers(item, audience, result);
 				result.sent();
 				if (later != null) {
 					this.broadcast.handleLater(item, later);
 				}
-			}, result::beforeWaiting);
+			}, result::beforeWaiting, result::isCombined);
 			if (here && !afterCommit) {
 				local.run();
 			}

@@ -22,8 +22,8 @@ import java.util.concurrent.CompletableFuture;
  * <p>
  * Call {@code publishAfterCommit} in the transactional method itself. In an
  * {@code afterCommit} callback, the event can be cancelled if the method has joined an
- * ended or hidden transaction. An event from a savepoint that is rolled back is still
- * published. An inner transaction hides the outer one even if its manager has
+ * ended or hidden transaction. A rollback to a savepoint cancels the events that were
+ * published after it. An inner transaction hides the outer one even if its manager has
  * {@code SYNCHRONIZATION_NEVER}, as Kafka's does.
  *
  * @see ReactiveClusterEventPublisher

@@ -8,12 +8,18 @@ import org.springframework.context.ApplicationEvent;
  * Published when cluster events that another node sent to this one were lost, for example
  * during a partition, while a listener blocked, or because this node cannot read them. It
  * takes their place in the order of that sender's events.
+ * <p>
+ * It is also published, without an {@link #isExact() exact} count, if the sender
+ * published an event while this instance was starting and not yet connected, or if the
+ * sender was lost and another instance of its application connects.
  */
 public final class ClusterEventsMissedEvent extends ApplicationEvent {
 
 	private final NodeName sender;
 
 	private final long count;
+
+	private final boolean exact;
 
 	/**
 	 * Create an event.
@@ -22,7 +28,21 @@ public final class ClusterEventsMissedEvent extends ApplicationEvent {
 	 * @param count how many were lost
 	 */
 	public ClusterEventsMissedEvent(Object source, NodeName sender, long count) {
+		this(source, sender, count, true);
+	}
+
+	/**
+	 * Create an event for a loss whose size is unknown.
+	 * @param source the object that publishes it
+	 * @param sender the node whose events may have been lost
+	 */
+	public ClusterEventsMissedEvent(Object source, NodeName sender) {
+		this(source, sender, 1, false);
+	}
+
+	private ClusterEventsMissedEvent(Object source, NodeName sender, long count, boolean exact) {
 		super(source);
+		this.exact = exact;
 		this.sender = sender;
 		this.count = count;
 	}
@@ -37,10 +57,18 @@ public final class ClusterEventsMissedEvent extends ApplicationEvent {
 
 	/**
 	 * Return how many events were lost.
-	 * @return one or more
+	 * @return one or more; 1 if the number is unknown
 	 */
 	public long getCount() {
 		return this.count;
+	}
+
+	/**
+	 * Return whether the number of lost events is known.
+	 * @return {@code false} if any number may have been lost, including none
+	 */
+	public boolean isExact() {
+		return this.exact;
 	}
 
 }

@@ -57,6 +57,11 @@ final class EventReceiver implements Receiver {
 	}
 
 	@Override
+	public void mayHaveMissed(NodeName sender) {
+		this.local.publishEvent(new ClusterEventsMissedEvent(this.source, sender));
+	}
+
+	@Override
 	public void received(NodeName sender, Item item) {
 		this.order.await(sender, item);
 		Object event = deserialize(sender, item);

@@ -1,9 +1,8 @@
 package io.macula.gossip.event;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,9 +11,14 @@ import org.jspecify.annotations.Nullable;
  * at a time. Waiting for it, or adding a stage to it, requests the confirmation at once.
  * Thread-safe.
  */
-final class PublishFuture extends CompletableFuture<PublishResult> {
+final class PublishFuture extends AwaitedFuture<PublishResult> {
 
 	private final Runnable confirmSoon;
+
+	/**
+	 * The direct and indirect stages that were added before this future completed.
+	 */
+	private final List<CompletableFuture<?>> stages = new ArrayList<>(0);
 
 	private volatile boolean awaited;
 
@@ -41,7 +45,8 @@ final class PublishFuture extends CompletableFuture<PublishResult> {
 		this.release = release;
 	}
 
-	private void prepareToWait() {
+	@Override
+	void prepareToWait() {
 		Runnable release = this.release;
 		if (release != null) {
 			release.run();
@@ -50,31 +55,32 @@ final class PublishFuture extends CompletableFuture<PublishResult> {
 	}
 
 	@Override
-	public PublishResult join() {
-		prepareToWait();
-		return super.join();
+	public <U extends @Nullable Object> CompletableFuture<U> newIncompleteFuture() {
+		requestConfirmation();
+		return newStage();
 	}
 
-	@Override
-	public PublishResult get() throws InterruptedException, ExecutionException {
-		prepareToWait();
-		return super.get();
-	}
-
-	@Override
-	public PublishResult get(long timeout, TimeUnit unit)
-			throws InterruptedException, ExecutionException, TimeoutException {
-		prepareToWait();
-		return super.get(timeout, unit);
+	private <U extends @Nullable Object> CompletableFuture<U> newStage() {
+		if (isDone()) {
+			return new CompletableFuture<>();
+		}
+		Stage<U> stage = new Stage<>();
+		synchronized (this.stages) {
+			this.stages.add(stage);
+		}
+		return stage;
 	}
 
 	/**
-	 * Called for each dependent stage.
+	 * Return whether a future depends on this one that is not one of its stages, such as
+	 * that of {@link CompletableFuture#allOf}.
 	 */
-	@Override
-	public <U extends @Nullable Object> CompletableFuture<U> newIncompleteFuture() {
-		requestConfirmation();
-		return super.newIncompleteFuture();
+	boolean isCombined() {
+		synchronized (this.stages) {
+			return getNumberOfDependents()
+					+ this.stages.stream().mapToInt(CompletableFuture::getNumberOfDependents).sum() > this.stages
+						.size();
+		}
 	}
 
 	private void requestConfirmation() {
@@ -82,6 +88,25 @@ final class PublishFuture extends CompletableFuture<PublishResult> {
 			this.awaited = true;
 			this.confirmSoon.run();
 		}
+	}
+
+	/**
+	 * Waiting for a stage counts as waiting for the event.
+	 */
+	private final class Stage<T extends @Nullable Object> extends AwaitedFuture<T> {
+
+		@Override
+		void prepareToWait() {
+			if (!isDone()) {
+				PublishFuture.this.prepareToWait();
+			}
+		}
+
+		@Override
+		public <U extends @Nullable Object> CompletableFuture<U> newIncompleteFuture() {
+			return newStage();
+		}
+
 	}
 
 }

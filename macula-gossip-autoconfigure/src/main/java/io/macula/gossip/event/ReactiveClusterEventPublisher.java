@@ -12,7 +12,8 @@ public interface ReactiveClusterEventPublisher {
 	/**
 	 * Publish an event to every instance of this application when the subscriber's
 	 * transaction commits, or on subscription if there is none. A rollback, a failed
-	 * commit or a failed {@code afterCommit} callback drops the event.
+	 * commit or a failed {@code afterCommit} callback drops the event. A rollback to a
+	 * savepoint does not, because Spring does not report it.
 	 * @param event the event, which is serialized on subscription
 	 * @return completes once the event is registered, without waiting for the commit. It
 	 * fails with an {@link IllegalArgumentException} for an event that

@@ -2,6 +2,7 @@ package io.macula.gossip.broadcast;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 import io.macula.gossip.NodeName;
@@ -19,9 +20,12 @@ class InboxTests implements Receiver {
 
 	private final List<String> seen = new ArrayList<>();
 
+	private final List<Long> arrivals = new ArrayList<>();
+
 	private final List<Runnable> work = new ArrayList<>();
 
-	private final Inbox inbox = new Inbox(this, this.work::add, new Statistics(), new ListenerWatch("events"));
+	private final Inbox inbox = new Inbox(this, this.work::add, new Statistics(), new ListenerWatch("events"),
+			System.nanoTime() - TimeUnit.HOURS.toNanos(1));
 
 	@Test
 	void whenSequenceNumbersAreSkippedShouldReportEachGapInOrder() throws Exception {
@@ -56,8 +60,27 @@ class InboxTests implements Receiver {
 		assertThat(drain()).hasSize(8).endsWith("missed 93");
 	}
 
+	@Test
+	void earlierItemShouldBeReportedOnlyIfTheApplicationHadStarted() throws Exception {
+		this.inbox.accept(SENDER, new Batch(7, 0, 0, List.of(), TimeUnit.HOURS.toMillis(2)));
+		assertThat(drain()).isEmpty();
+		this.inbox.accept(SENDER, new Batch(8, 0, 0, List.of(), TimeUnit.MINUTES.toMillis(59)));
+		assertThat(drain()).containsExactly("missed 1");
+	}
+
+	@Test
+	void queuedItemsShouldKeepTheTimeAtWhichTheirBatchArrived() throws Exception {
+		long before = System.nanoTime();
+		this.inbox.accept(SENDER, batch(7, 0, 1, 1));
+		this.inbox.tryAccept(SENDER, batch(7, 0, 3, 2, 3));
+		long elapsed = System.nanoTime() - before;
+		drain();
+		assertThat(this.arrivals).hasSize(3).allSatisfy((time) -> assertThat(time - before).isBetween(0L, elapsed));
+	}
+
 	@Override
 	public void received(NodeName sender, Item item) {
+		this.arrivals.add(this.inbox.arrivedAt());
 		this.seen.add(item.name());
 	}
 

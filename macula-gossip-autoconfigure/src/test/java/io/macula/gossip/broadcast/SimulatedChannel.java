@@ -83,8 +83,8 @@ final class SimulatedChannel implements Receiver {
 
 	void restartReceiver() {
 		this.handler = new BatchHandler(Channel.EVENTS, new BatchFormat(null), new SenderTrust(this.cluster),
-				new Inbox(this, this.work::add, new Statistics(), new ListenerWatch("events")), new Statistics(),
-				() -> this.refusing);
+				new Inbox(this, this.work::add, new Statistics(), new ListenerWatch("events"), System.nanoTime()),
+				new Statistics(), () -> this.refusing);
 	}
 
 	/**

@@ -1,23 +1,29 @@
 package io.macula.gossip.contract.cache;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
+import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.Warnings;
 import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.event.EventTarget;
+import io.macula.gossip.event.PublishResult;
 import io.macula.gossip.event.ReactiveClusterEventPublisher;
 import io.macula.gossip.testing.TestTransactions;
 import org.awaitility.Awaitility;
@@ -48,7 +54,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that a listener sees each eviction that the event's sender made before it, or in
- * the method or transaction that published it.
+ * the method or transaction that published it. Events arrive in the order in which their
+ * sender published them, whatever its threads.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class EventOrderContractTests {
@@ -107,12 +114,90 @@ class EventOrderContractTests {
 		}
 	}
 
+	@ParameterizedTest
+	@EnumSource
+	void methodWhoseKeyIsItsResultShouldBeAbleToWaitForItsEvent(Wait wait, CapturedOutput output)
+			throws InterruptedException {
+		this.rows.changeByResult("b", () -> wait.stage.apply(this.events.publish(new Changed(false))).join());
+		assertThat(List.of(readBy(first), readBy(second))).doesNotContainNull();
+		assertThat(Warnings.in(output)).isEmpty();
+	}
+
 	@Test
-	void methodWhoseKeyIsItsResultShouldBeAbleToWaitForItsEvent() throws InterruptedException {
-		for (Consumer<CompletableFuture<?>> wait : List.<Consumer<CompletableFuture<?>>>of(CompletableFuture::join,
-				(sent) -> CompletableFuture.allOf(sent).join())) {
-			this.rows.changeByResult("b", () -> wait.accept(this.events.publish(new Changed(false))));
-			assertThat(List.of(readBy(first), readBy(second))).doesNotContainNull();
+	void methodThatWaitsForSomethingElseShouldNotSendItsEventEarly() throws InterruptedException {
+		second.getBean(Rows.class).read("a");
+		int changed = row.incrementAndGet();
+		this.rows.changeByResult("a", () -> {
+			this.events.publish(new Changed(false)).thenApply(PublishResult::delivered).thenAccept(List::size);
+			new CompletableFuture<>().completeOnTimeout(null, 50, TimeUnit.MILLISECONDS).join();
+		});
+		assertThat(readBy(first)).isNotNull();
+		assertThat(readBy(second)).isEqualTo(changed);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "AFTER_THE_METHOD", "IN_THE_METHOD", "KEY_FROM_THE_RESULT" })
+	void eventsOfSeveralThreadsShouldArriveInTheOrderInWhichTheyWerePublished(Sender sender) {
+		AtomicInteger next = new AtomicInteger();
+		Runnable publish = () -> {
+			synchronized (next) {
+				this.events.publish(new Numbered(next.getAndIncrement(), ""));
+			}
+		};
+		ExecutorService threads = Executors.newCachedThreadPool();
+		Runnable twice = () -> {
+			publish.run();
+			CompletableFuture.runAsync(publish, threads).join();
+		};
+		Runnable change = switch (sender) {
+			case KEY_FROM_THE_RESULT -> () -> this.rows.changeByResult("b", twice);
+			case IN_THE_METHOD -> () -> this.rows.change("b", twice);
+			default -> twice;
+		};
+		try {
+			Stream
+				.generate(() -> CompletableFuture.runAsync(() -> IntStream.range(0, 25).forEach((i) -> change.run()),
+						threads))
+				.limit(4)
+				.toList()
+				.forEach(CompletableFuture::join);
+		}
+		finally {
+			threads.shutdown();
+		}
+		assertReceivedInOrder(second, 200);
+	}
+
+	@Test
+	void whenTooMuchQueuesBehindADeferredEventShouldSendItAll(CapturedOutput output) {
+		try (Cluster own = Cluster.inMemory()) {
+			ApplicationContext sender = own.start(Shop.class, "macula.gossip.cache.names=rows");
+			ApplicationContext receiver = own.start(Shop.class, "macula.gossip.cache.names=rows");
+			ClusterEventPublisher events = sender.getBean(ClusterEventPublisher.class);
+			Broadcast channel = sender.getBean("gossipEventBroadcast", Broadcast.class);
+			sender.getBean(Rows.class).changeByResult("b", () -> {
+				IntStream.range(0, 5).forEach((i) -> events.publish(new Numbered(i, "x".repeat(1_000_000))));
+				assertThat(channel.count()).as("events that have left the queue").isEqualTo(5);
+			});
+			assertReceivedInOrder(receiver, 5);
+			assertThat(Warnings.in(output)).singleElement().asString().contains("#result");
+		}
+	}
+
+	@Test
+	void stopShouldSendADeferredEventAndThoseBehindIt() {
+		try (Cluster own = Cluster.inMemory()) {
+			ConfigurableApplicationContext sender = own.start(Shop.class, "macula.gossip.cache.names=rows");
+			ApplicationContext receiver = own.start(Shop.class, "macula.gossip.cache.names=rows");
+			ClusterEventPublisher events = sender.getBean(ClusterEventPublisher.class);
+			sender.getBean(Rows.class).changeByResult("b", () -> {
+				events.publish(new Numbered(0, ""));
+				CompletableFuture.runAsync(() -> {
+					events.publish(new Numbered(1, ""));
+					sender.close();
+				}).join();
+			});
+			assertReceivedInOrder(receiver, 2);
 		}
 	}
 
@@ -178,6 +263,14 @@ class EventOrderContractTests {
 		}
 	}
 
+	private static void assertReceivedInOrder(ApplicationContext context, int count) {
+		BlockingQueue<Integer> numbers = context.getBean(Shop.class).numbers;
+		Awaitility.await().atMost(TIMEOUT).until(() -> numbers.size() >= count);
+		List<Integer> received = new ArrayList<>();
+		numbers.drainTo(received);
+		assertThat(received).isEqualTo(IntStream.range(0, count).boxed().toList());
+	}
+
 	private static Integer readBy(ApplicationContext context) throws InterruptedException {
 		return context.getBean(Shop.class).reads.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 	}
@@ -219,6 +312,24 @@ class EventOrderContractTests {
 			}
 		}
 
+	}
+
+	enum Wait {
+
+		THE_FUTURE((sent) -> sent), A_STAGE((sent) -> sent.thenApply(String::valueOf).thenApply(String::length)),
+		ALL_OF(CompletableFuture::allOf), ALL_OF_A_STAGE((sent) -> CompletableFuture.allOf(sent.copy())),
+		ANOTHER_FUTURES_STAGE((sent) -> CompletableFuture.completedFuture(1).thenCompose((one) -> sent));
+
+		private final UnaryOperator<CompletableFuture<?>> stage;
+
+		Wait(UnaryOperator<CompletableFuture<?>> stage) {
+			this.stage = stage;
+		}
+
+	}
+
+	@ClusterEvent("numbered")
+	record Numbered(int number, String text) {
 	}
 
 	record Key(String name) {
@@ -270,8 +381,15 @@ class EventOrderContractTests {
 
 		final BlockingQueue<Integer> reads = new LinkedBlockingQueue<>();
 
+		final BlockingQueue<Integer> numbers = new LinkedBlockingQueue<>();
+
 		@Autowired
 		private Rows rows;
+
+		@EventListener
+		void numbered(Numbered event) {
+			this.numbers.add(event.number());
+		}
 
 		@EventListener
 		void changed(Changed event) {

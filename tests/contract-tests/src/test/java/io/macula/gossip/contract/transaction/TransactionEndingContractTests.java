@@ -1,7 +1,9 @@
 package io.macula.gossip.contract.transaction;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 import org.springframework.boot.test.system.CapturedOutput;
@@ -26,7 +29,9 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.reactive.TransactionalEventPublisher;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -85,6 +90,53 @@ class TransactionEndingContractTests extends AbstractTransactionContract {
 		assertThat(cache(this.sender).get(key)).isNull();
 		Awaitility.await().until(() -> cache(this.receiver).get(key) == null);
 		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void rollbackToASavepointShouldCancelOnlyTheEventsSinceThen(boolean eventBefore) {
+		TransactionTemplate nested = new TransactionTemplate(this.database.manager(Access.JDBC));
+		nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+		Map<Bought, CompletableFuture<PublishResult>> futures = new HashMap<>();
+		Runnable publish = () -> {
+			Bought event = new Bought(UUID.randomUUID());
+			this.database.addReceipt(event.id());
+			futures.put(event, this.sender.getBean(ClusterEventPublisher.class).publishAfterCommit(event));
+		};
+		nested.executeWithoutResult((transaction) -> {
+			if (eventBefore) {
+				publish.run();
+				nested.executeWithoutResult((kept) -> publish.run());
+			}
+			nested.executeWithoutResult((undone) -> {
+				publish.run();
+				nested.executeWithoutResult((inner) -> publish.run());
+				undone.setRollbackOnly();
+			});
+			nested.executeWithoutResult((kept) -> {
+				publish.run();
+				Object savepoint = kept.createSavepoint();
+				publish.run();
+				kept.rollbackToSavepoint(savepoint);
+				publish.run();
+			});
+		});
+		assertThat(futures.keySet()).filteredOn((event) -> !this.database.hasReceipt(event.id())).hasSize(3);
+		futures
+			.forEach((event, future) -> assertPublished(event, List.of(future), this.database.hasReceipt(event.id())));
+	}
+
+	@Test
+	void evictionShouldBeSentAfterARollbackToASavepoint() {
+		TransactionTemplate nested = new TransactionTemplate(this.database.manager(Access.JDBC));
+		nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+		UUID key = UUID.randomUUID();
+		long before = Changes.sent(this.sender);
+		nested.executeWithoutResult((transaction) -> nested.executeWithoutResult((undone) -> {
+			this.sender.getBean(Shop.class).evict(key);
+			undone.setRollbackOnly();
+		}));
+		assertThat(Changes.sent(this.sender) - before).as("evictions sent").isOne();
 	}
 
 	@Test

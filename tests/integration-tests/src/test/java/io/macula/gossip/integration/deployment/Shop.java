@@ -161,7 +161,7 @@ public class Shop {
 
 	@EventListener
 	void missed(ClusterEventsMissedEvent event) {
-		print("missed " + event.getSender() + " " + event.getCount());
+		print((event.isExact() ? "missed " : "uncounted ") + event.getSender() + " " + event.getCount());
 	}
 
 	@ClusterEvent("price-changed")

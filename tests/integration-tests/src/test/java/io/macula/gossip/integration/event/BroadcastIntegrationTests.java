@@ -58,6 +58,28 @@ class BroadcastIntegrationTests {
 
 	@Test
 	@Requires(Lan.Possible.class)
+	void whenTheWriterRestartsUnderItsNameInAPartitionShouldReportMissedEventsAndClearTheCaches() throws Exception {
+		try (Lan lan = new Lan(2)) {
+			Instance writer = this.cluster.launch(lan, 1, CACHES);
+			Instance reader = this.cluster.launch(lan, 2, CACHES);
+			reader.awaitAnswer("members", 2);
+			assertThat(reader.ask("price ACME")).isEqualTo("1");
+
+			lan.run("partition", "1", "2");
+			reader.awaitAnswer("price ACME", 2);
+			writer.ask("evict ACME");
+			String name = writer.name();
+			writer.kill();
+			assertThat(this.cluster.launch(lan, 1, CACHES, "macula.gossip.node-name=" + name).name()).isEqualTo(name);
+
+			lan.run("heal");
+			reader.awaitAnswer("price ACME", 3);
+			Awaitility.await().untilAsserted(() -> assertThat(reader.printed("missed")).containsExactly("1"));
+		}
+	}
+
+	@Test
+	@Requires(Lan.Possible.class)
 	void whenClusterHasNoSecretShouldExchangeNoEventsWithAnotherMachine() throws Exception {
 		try (Lan lan = new Lan(2);
 				Instance careful = new Instance(lan.command(1), List.of("macula.gossip.trust-open-cluster=false"));
