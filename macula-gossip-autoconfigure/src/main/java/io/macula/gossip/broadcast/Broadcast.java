@@ -210,10 +210,7 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 		if (inbox == null || this.thread.isShutdown()) {
 			handler.run();
 		}
-		else if (!inbox.acceptOwn(self, item, () -> {
-			this.order.awaitOwn();
-			handler.run();
-		})) {
+		else if (!inbox.acceptOwn(self, item, handler)) {
 			this.statistics.warn("full", item.name(),
 					"%s did not reach the local listeners, because their queue is full. Move slow work out of the listeners."
 						.formatted(describe(item)));

@@ -108,13 +108,6 @@ public final class EventOrder {
 		}
 	}
 
-	void awaitOwn() {
-		Evictions evictions = this.evictions;
-		if (evictions != null) {
-			evictions.awaitOwn();
-		}
-	}
-
 	private record Announced(long count, List<GossipNode> nodes) {
 	}
 

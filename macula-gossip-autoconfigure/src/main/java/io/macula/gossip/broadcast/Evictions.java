@@ -43,9 +43,4 @@ public interface Evictions {
 	 */
 	boolean await(NodeName sender, Position position, long arrivedAt);
 
-	/**
-	 * Wait for a limited time until this node's own evictions have been applied here.
-	 */
-	void awaitOwn();
-
 }

@@ -17,10 +17,10 @@ import io.macula.gossip.NodeName;
  * <p>
  * An eviction from another instance changes only this instance's memory if the store is
  * the simple cache, Caffeine, Ehcache or cache2k. It calls no writer or loader, renews no
- * time to idle and counts no hit. It waits for a synchronized or read-through load of its
- * entry, which delays only the evictions of that cache. Record and enum keys are matched
- * without their class name. On the module path, open a record's package to
- * {@code io.macula.gossip.autoconfigure}.
+ * time to idle and counts no hit. Reads through Spring see it at once. A read of the
+ * native cache sees it once the entry is removed, which can wait for a load. Record and
+ * enum keys are matched without their class name. On the module path, open a record's
+ * package to {@code io.macula.gossip.autoconfigure}.
  * <p>
  * When a transaction ends, this instance evicts the entry again, which also drops a value
  * that the transaction has put since. A cache with a writer has its whole memory cleared
@@ -29,9 +29,11 @@ import io.macula.gossip.NodeName;
  * can be lost if an {@code afterCommit} callback fails, so evict in the transactional
  * method.
  * <p>
- * For direct evictions, the starter wraps the {@code CacheManager} beans and their
- * covered caches. A warning names a class that cannot be wrapped, because it is final or
- * has a final method or a field that is not private. That includes cache2k's own manager.
+ * For direct evictions, the starter wraps the {@code CacheManager} beans, their covered
+ * caches and the covered {@code Cache} beans. If a class is final, or has a final method
+ * or a field that is not private, its wrapper has only its supertypes. It stays unwrapped
+ * if a bean uses it by its class, or if it has an event listener or a scheduled method.
+ * Start-up then fails if a bean evicts through it, and a warning is logged if one might.
  * A test must verify a Mockito spy itself, not its wrapper. A decorator that passes
  * evictions to another manager bean must do so on the calling thread, or the instances
  * send them back and forth.
@@ -56,7 +58,8 @@ public interface ClusterCaches {
 	void evict(String cache, Object key);
 
 	/**
-	 * Evict an entry on the other instances only, after putting a new value here.
+	 * Evict an entry on the other instances only, after putting a new value here in a way
+	 * that is not sent.
 	 * @param cache the name of the cache
 	 * @param key the key
 	 */

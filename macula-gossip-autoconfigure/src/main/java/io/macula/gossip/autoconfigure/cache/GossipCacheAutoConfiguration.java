@@ -9,6 +9,7 @@ import java.util.Optional;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.PauseLimit;
 import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.autoconfigure.check.OpenClusterCheck;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
@@ -22,8 +23,8 @@ import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.cache.coverage.LocalCaches;
 import io.macula.gossip.cache.direct.DirectEvictionPostProcessor;
 import io.macula.gossip.cache.eviction.BroadcastCaches;
-import io.macula.gossip.cache.eviction.CacheActivity;
 import io.macula.gossip.cache.eviction.StandaloneCaches;
+import io.macula.gossip.cache.marks.ChangeLog;
 import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -81,22 +82,26 @@ public final class GossipCacheAutoConfiguration {
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	@ConditionalOnMissingBean
-	static CacheActivity gossipCacheActivity() {
-		return new CacheActivity();
+	static ChangeLog gossipCacheChangeLog() {
+		return new ChangeLog();
+	}
+
+	@Bean
+	static TransactionFollower gossipCacheTransactionFollower(ConfigurableListableBeanFactory beans) {
+		return new TransactionFollower(beans);
 	}
 
 	@Bean
 	@ConditionalOnMissingBean(value = ClusterCaches.class, ignored = StandaloneCaches.class)
-	BroadcastCaches gossipBroadcastCaches(@Qualifier("gossipCacheBroadcast") Broadcast broadcast,
-			CacheActivity activity, GossipProperties properties, ConfigurableListableBeanFactory beans,
-			Environment environment) {
+	BroadcastCaches gossipBroadcastCaches(@Qualifier("gossipCacheBroadcast") Broadcast broadcast, ChangeLog log,
+			GossipProperties properties, ConfigurableListableBeanFactory beans, Environment environment) {
 		return new BroadcastCaches(broadcast,
 				new LocalCaches(properties.getCache().getNames(), () -> cacheManagers(beans),
 						() -> HibernateRegions.local(beans), () -> AnnotatedCaches.names(beans),
-						coverageLog(environment)),
-				activity,
+						() -> AnnotatedCaches.read(beans), coverageLog(environment)),
+				log,
 				ApplicationName.expected(environment, "it shares cache evictions with every other unnamed application"),
-				Transactions.areReactive(beans));
+				PauseLimit.of(properties), Transactions.areReactive(beans));
 	}
 
 	@Bean

@@ -40,6 +40,10 @@ final class JCacheAnnotations {
 				: List.of();
 	}
 
+	static List<String> read(ConfigurableListableBeanFactory beans) {
+		return PRESENT ? names(beans, List.of(CacheResult.class)) : List.of();
+	}
+
 	private static List<String> names(ConfigurableListableBeanFactory beans,
 			List<Class<? extends Annotation>> annotations) {
 		AnnotatedMethods methods = new AnnotatedMethods(beans);

@@ -1,15 +1,13 @@
 package io.macula.gossip.autoconfigure.leader;
 
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.PauseLimit;
 import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.autoconfigure.check.OpenClusterCheck;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
@@ -27,7 +25,6 @@ import io.macula.gossip.leader.election.LeadershipPublisher;
 import io.macula.gossip.leader.job.AdviceOrderPostProcessor;
 import io.macula.gossip.leader.job.JobScheduling;
 import io.macula.gossip.leader.job.LeaderOnlyPostProcessor;
-import io.macula.gossip.membership.FailureDetection;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.Standalone;
 import org.jspecify.annotations.Nullable;
@@ -84,8 +81,10 @@ public final class GossipLeaderAutoConfiguration {
 				throw new GossipConfigurationException("leader.minimum-nodes",
 						minimum + " is not a number of instances.", "Use 1 or more; this instance counts too.");
 			}
-			return new GossipLeadership(cluster, new ElectionSettings(properties.getLeader().isCandidate(), minimum,
-					properties.getInterval().multipliedBy(2), maxPause(properties), minPause(properties.getInterval())),
+			return new GossipLeadership(cluster,
+					new ElectionSettings(properties.getLeader().isCandidate(), minimum,
+							properties.getInterval().multipliedBy(2), PauseLimit.of(properties),
+							minPause(properties.getInterval())),
 					applicationName(context.getEnvironment()),
 					new LeadershipPublisher(ContextTree.synchronousPublisherOf(context)));
 		}
@@ -127,22 +126,6 @@ public final class GossipLeaderAutoConfiguration {
 		 */
 		private static Duration minPause(Duration interval) {
 			return Duration.ofMillis(Math.max(250, Math.min(1000, interval.toMillis())));
-		}
-
-		/**
-		 * The others take a node down when it has been silent until its probe times out.
-		 * Of that silence, 1.25 intervals may have passed before the pause: the gap
-		 * between two announcements, with a margin.
-		 */
-		private static Duration maxPause(GossipProperties properties) {
-			Duration interval = properties.getInterval();
-			FailureDetection defaults = FailureDetection.forInterval(interval);
-			Duration silence = Objects
-				.requireNonNullElse(properties.getFailureDetection().getSuspectAfter(), defaults.suspectAfter())
-				.plus(Objects.requireNonNullElse(properties.getFailureDetection().getProbeTimeout(),
-						defaults.probeTimeout()));
-			return Collections
-				.max(List.of(silence.minus(interval.multipliedBy(5).dividedBy(4)), interval.dividedBy(2)));
 		}
 
 	}

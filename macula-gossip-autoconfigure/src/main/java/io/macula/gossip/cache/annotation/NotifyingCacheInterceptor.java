@@ -8,14 +8,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import io.macula.gossip.cache.eviction.BroadcastCaches;
 import io.macula.gossip.cache.eviction.CachedCall;
-import io.macula.gossip.cache.eviction.NotifyingCache;
 import io.macula.gossip.cache.eviction.PendingChanges;
 import io.macula.gossip.cache.eviction.ReactiveEvictions;
-import io.macula.gossip.reactive.ReactiveMethod;
 import io.macula.gossip.reactive.ReactiveTransactions;
 import io.macula.gossip.support.OptionalClass;
 import org.aopalliance.intercept.MethodInvocation;
@@ -29,10 +26,8 @@ import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheOperationInvoker;
-import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.CacheableOperation;
-import org.springframework.core.MethodClassKey;
 
 /**
  * Replaces Spring's cache interceptor to notify the other instances. Only here can a
@@ -50,9 +45,10 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor implements
 	 */
 	private final ThreadLocal<@Nullable ReactiveEvictions> reactiveCall = new ThreadLocal<>();
 
-	private final Map<MethodClassKey, Boolean> reactiveWrites = new ConcurrentHashMap<>();
+	private final CachedMethods methods;
 
-	private final Map<Method, Boolean> reactiveMethods = new ConcurrentHashMap<>();
+	/** Faster than the look-up of Spring, which creates two key objects. */
+	private final Map<CacheOperation, KnownMetadata> metadata = new ConcurrentHashMap<>();
 
 	private final Map<CacheOperation, OperationCaches> operations = new ConcurrentHashMap<>();
 
@@ -60,20 +56,53 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor implements
 			Supplier<Optional<BroadcastCaches>> caches) {
 		this.caches = caches;
 		configure(original::getErrorHandler, original::getKeyGenerator, original::getCacheResolver, null);
-		setCacheOperationSource(original.getCacheOperationSource());
+		this.methods = new CachedMethods(Objects.requireNonNull(original.getCacheOperationSource()));
+		super.setCacheOperationSource(this.methods);
 		setBeanFactory(beanFactory);
 	}
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-		if (!TRANSACTIONS || !isReactiveWrite(invocation)) {
-			return super.invoke(invocation);
+		CachedMethods.CachedMethod method = describe(Objects.requireNonNull(invocation.getThis()),
+				invocation.getMethod());
+		return (TRANSACTIONS && method.reactiveWrite()) ? invokeReactive(invocation, method)
+				: invoke(invocation, method);
+	}
+
+	@SuppressWarnings("NullAway") // JDK 17 does not read Spring's type annotations
+	private @Nullable Object invoke(MethodInvocation invocation, CachedMethods.CachedMethod method) throws Throwable {
+		CacheOperationInvoker invoker = () -> {
+			try {
+				return invocation.proceed();
+			}
+			catch (Throwable ex) {
+				throw new CacheOperationInvoker.ThrowableWrapper(ex);
+			}
+		};
+		Object target = invocation.getThis();
+		CachedCall call = method.pendingChanges().isEmpty() ? null
+				: new CachedCall(invoker, this, target, invocation.getMethod(), invocation.getArguments());
+		try {
+			return execute((call != null) ? call : invoker, target, invocation.getMethod(), invocation.getArguments());
 		}
+		catch (CacheOperationInvoker.ThrowableWrapper ex) {
+			throw ex.getOriginal();
+		}
+		finally {
+			if (call != null) {
+				call.ended();
+			}
+		}
+	}
+
+	private @Nullable Object invokeReactive(MethodInvocation invocation, CachedMethods.CachedMethod method)
+			throws Throwable {
+
 		ReactiveEvictions evictions = new ReactiveEvictions();
 		Object result = null;
 		this.reactiveCall.set(evictions);
 		try {
-			result = super.invoke(invocation);
+			result = invoke(invocation, method);
 		}
 		finally {
 			this.reactiveCall.remove();
@@ -87,47 +116,19 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor implements
 				: null;
 	}
 
-	private boolean isReactiveWrite(MethodInvocation invocation) {
-		Method method = invocation.getMethod();
-		Boolean reactive = this.reactiveMethods.get(method);
-		if (reactive == null) {
-			reactive = ReactiveMethod.of(method).isPresent();
-			this.reactiveMethods.put(method, reactive);
-		}
-		if (!reactive) {
-			return false;
-		}
-		Class<?> type = AopProxyUtils.ultimateTargetClass(Objects.requireNonNull(invocation.getThis()));
-		return this.reactiveWrites.computeIfAbsent(new MethodClassKey(method, type),
-				(key) -> Stream
-					.ofNullable(Objects.requireNonNull(getCacheOperationSource()).getCacheOperations(method, type))
-					.flatMap(Collection::stream)
-					.anyMatch((operation) -> !(operation instanceof CacheableOperation)));
-	}
-
-	@Override
-	@SuppressWarnings("NullAway") // JDK 17 does not read Spring's type annotations
-	protected @Nullable Object execute(CacheOperationInvoker invoker, Object target, Method method,
-			@Nullable Object[] arguments) {
-		CachedCall call = new CachedCall(invoker, this, target, method, arguments);
-		try {
-			return super.execute(call, target, method, arguments);
-		}
-		finally {
-			call.ended();
-		}
+	private CachedMethods.CachedMethod describe(Object target, Method method) {
+		return this.methods.of(method, AopProxyUtils.ultimateTargetClass(target));
 	}
 
 	@Override
 	public void evictEarly(Object target, Method method, @Nullable Object[] arguments) {
-		BroadcastCaches caches = this.caches.get().orElse(null);
 		for (CacheOperation change : pendingChanges(target, method)) {
-			if (caches != null && !needsResult(change)) {
+			if (!needsResult(change)) {
 				try {
 					new EarlyEviction(
 							getCacheOperationMetadata(change, method, AopProxyUtils.ultimateTargetClass(target)),
 							arguments, target)
-						.run(caches);
+						.run();
 				}
 				catch (RuntimeException ex) {
 					// Spring evaluates it again at the end, when the arguments may be
@@ -144,13 +145,7 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor implements
 	}
 
 	private List<CacheOperation> pendingChanges(Object target, Method method) {
-		return Stream
-			.ofNullable(Objects.requireNonNull(getCacheOperationSource())
-				.getCacheOperations(method, AopProxyUtils.ultimateTargetClass(target)))
-			.flatMap(Collection::stream)
-			.filter((operation) -> operation instanceof CachePutOperation
-					|| (operation instanceof CacheEvictOperation evict && !evict.isBeforeInvocation()))
-			.toList();
+		return describe(target, method).pendingChanges();
 	}
 
 	private static boolean needsResult(CacheOperation operation) {
@@ -161,6 +156,17 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor implements
 	protected @Nullable Object invokeOperation(CacheOperationInvoker invoker) {
 		this.reactiveCall.remove();
 		return super.invokeOperation(invoker);
+	}
+
+	@Override
+	protected CacheOperationMetadata getCacheOperationMetadata(CacheOperation operation, Method method, Class<?> type) {
+		KnownMetadata known = this.metadata.get(operation);
+		if (known == null || known.method() != method || known.type() != type) {
+			CacheOperationMetadata found = super.getCacheOperationMetadata(operation, method, type);
+			this.metadata.putIfAbsent(operation, new KnownMetadata(method, type, found));
+			return found;
+		}
+		return known.metadata();
 	}
 
 	@Override
@@ -176,8 +182,13 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor implements
 			}
 			known = this.operations.computeIfAbsent(operation, (key) -> new OperationCaches(key, caches));
 		}
-		return known.viewsOf(super.getCaches(context, known.withoutWrappers(resolver)),
-				(operation instanceof CacheableOperation) ? null : this.reactiveCall.get());
+		ReactiveEvictions reactive = (operation instanceof CacheableOperation) ? null : this.reactiveCall.get();
+		Cache same = known.viewIfUnchanged(resolver, reactive);
+		return (same != null) ? List.of(same)
+				: known.viewsOf(super.getCaches(context, known.withoutWrappers(resolver)), reactive);
+	}
+
+	private record KnownMetadata(Method method, Class<?> type, CacheOperationMetadata metadata) {
 	}
 
 	/**
@@ -190,13 +201,13 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor implements
 			super(metadata, arguments, target);
 		}
 
-		void run(BroadcastCaches caches) {
+		void run() {
 			if (isConditionPassing(null)) {
 				boolean all = getOperation() instanceof CacheEvictOperation evict && evict.isCacheWide();
 				Object key = all ? null : Objects.requireNonNull(generateKey(null));
 				for (Cache cache : getCaches()) {
 					if (cache instanceof NotifyingCache covered) {
-						caches.evictEarly(covered.target(), key);
+						covered.evictEarly(key);
 					}
 				}
 			}

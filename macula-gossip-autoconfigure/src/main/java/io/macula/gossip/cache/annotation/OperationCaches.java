@@ -6,9 +6,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
+import io.macula.gossip.cache.coverage.ManagedCaches;
 import io.macula.gossip.cache.direct.WrappingAdvice;
 import io.macula.gossip.cache.eviction.BroadcastCaches;
+import io.macula.gossip.cache.eviction.CoveredCache;
 import io.macula.gossip.cache.eviction.ReactiveEvictions;
+import io.macula.gossip.cache.marks.ValueOrigin;
 import io.macula.gossip.cache.store.CacheDecorators;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +24,8 @@ import org.springframework.cache.interceptor.SimpleCacheResolver;
 
 /**
  * Replaces the caches that Spring has resolved for one cache annotation, such as a
- * method's {@code @CacheEvict}, with views that send their evictions to the other
- * instances. It remembers the last result, because nearly every call resolves the same
+ * method's {@code @CacheEvict}, with views for one call, which guard its reads and send
+ * its changes. It remembers the last result, because nearly every call resolves the same
  * caches. Thread-safe.
  */
 final class OperationCaches {
@@ -31,7 +34,10 @@ final class OperationCaches {
 
 	private final Set<String> declared;
 
-	private final boolean observed;
+	/** The only declared name. */
+	private final @Nullable String name;
+
+	private final boolean reads;
 
 	private volatile @Nullable Bypass bypass;
 
@@ -41,7 +47,8 @@ final class OperationCaches {
 	OperationCaches(CacheOperation operation, BroadcastCaches caches) {
 		this.caches = caches;
 		this.declared = operation.getCacheNames();
-		this.observed = !(operation instanceof CacheableOperation read) || read.isSync();
+		this.name = (this.declared.size() == 1) ? this.declared.iterator().next() : null;
+		this.reads = operation instanceof CacheableOperation;
 	}
 
 	/**
@@ -55,31 +62,73 @@ final class OperationCaches {
 		CacheManager manager = ((SimpleCacheResolver) resolver).getCacheManager();
 		Bypass bypass = this.bypass;
 		if (bypass == null || bypass.manager() != manager) {
-			bypass = new Bypass(manager, new SimpleCacheResolver(WrappingAdvice.bypass(manager)));
+			CacheManager target = WrappingAdvice.bypass(manager);
+			bypass = new Bypass(manager, new SimpleCacheResolver(target),
+					ManagedCaches.holdsItsCaches(target) ? target : null);
 			this.bypass = bypass;
 		}
 		return bypass.resolver();
 	}
 
+	/**
+	 * Return the view of the annotation's only cache, if one of Spring's managers still
+	 * has the same one. That is the usual case, and needs no resolver.
+	 */
+	@Nullable Cache viewIfUnchanged(CacheResolver resolver, @Nullable ReactiveEvictions reactive) {
+		Bypass bypass = this.bypass;
+		Resolution last = this.last.get();
+		return (bypass != null && bypass.holder() != null && this.name != null && last != null
+				&& resolver.getClass() == SimpleCacheResolver.class
+				&& ((SimpleCacheResolver) resolver).getCacheManager() == bypass.manager()
+				&& bypass.holder().getCache(this.name) == last.resolved()[0]) ? viewOf(last, 0, reactive) : null;
+	}
+
 	List<Cache> viewsOf(Collection<? extends Cache> resolved, @Nullable ReactiveEvictions reactive) {
 		Resolution last = this.last.get();
-		if (reactive == null && last != null && last.isOf(resolved)) {
-			return last.views();
+		if (last == null || !last.isOf(resolved)) {
+			last = resolve(resolved);
+			this.last = new WeakReference<>(last);
 		}
-		List<Cache> views = new ArrayList<>(resolved);
-		views.replaceAll(CacheDecorators::unwrap);
-		this.caches.checkNames(this.declared, views);
-		views.replaceAll((cache) -> this.caches.resolve(cache, this.observed, reactive));
-		if (reactive == null) {
-			this.last = new WeakReference<>(new Resolution(resolved.toArray(), views));
+
+		List<Cache> views = new ArrayList<>(last.resolved().length);
+		for (int i = 0; i < last.resolved().length; i++) {
+			views.add(viewOf(last, i, reactive));
 		}
 		return views;
 	}
 
-	private record Bypass(CacheManager manager, CacheResolver resolver) {
+	private Resolution resolve(Collection<? extends Cache> resolved) {
+		List<Cache> unwrapped = resolved.stream().map(CacheDecorators::unwrap).toList();
+		this.caches.checkNames(this.declared, unwrapped);
+		@Nullable CoveredCache[] covered = new CoveredCache[unwrapped.size()];
+		for (int i = 0; i < covered.length; i++) {
+			CoveredCache cache = this.caches.resolve(unwrapped.get(i));
+			if (cache != null && this.reads) {
+				cache.store().setReadByAnnotation();
+			}
+			covered[i] = cache;
+		}
+		return new Resolution(resolved.toArray(), unwrapped, covered);
 	}
 
-	private record Resolution(Object[] resolved, List<Cache> views) {
+	private Cache viewOf(Resolution resolution, int index, @Nullable ReactiveEvictions reactive) {
+		CoveredCache covered = resolution.covered()[index];
+		if (covered == null) {
+			return resolution.unwrapped().get(index);
+		}
+		if (this.reads) {
+			return covered.newView(null);
+		}
+		long position = this.caches.log().position();
+		// A reactive method's thread goes on to other work
+		return new NotifyingCache(covered, this.caches.sender(),
+				(reactive != null) ? ValueOrigin.at(position) : ValueOrigin.ofThisThread(position), reactive);
+	}
+
+	private record Bypass(CacheManager manager, CacheResolver resolver, @Nullable CacheManager holder) {
+	}
+
+	private record Resolution(Object[] resolved, List<Cache> unwrapped, @Nullable CoveredCache[] covered) {
 
 		boolean isOf(Collection<? extends Cache> caches) {
 			int index = 0;

@@ -50,6 +50,8 @@ public final class LocalCaches {
 
 	private final Supplier<Set<String>> annotated;
 
+	private final Supplier<Set<String>> read;
+
 	/**
 	 * Whether each cache that has been seen is covered.
 	 */
@@ -69,10 +71,13 @@ public final class LocalCaches {
 	 * @param managers returns the application's cache managers by their bean names
 	 * @param regions returns the names of Hibernate's regions in this JVM
 	 * @param annotated returns the names of the caches that annotations use
+	 * @param read returns the names of the caches that annotations read
 	 * @param logger receives what is not covered
 	 */
 	public LocalCaches(Collection<String> names, Supplier<Map<String, CacheManager>> managers,
-			Supplier<Set<String>> regions, Supplier<Set<String>> annotated, Log logger) {
+			Supplier<Set<String>> regions, Supplier<Set<String>> annotated, Supplier<Set<String>> read, Log logger) {
+		this.read = SingletonSupplier
+			.of(() -> Set.copyOf(Advisory.find("the cache annotations", () -> List.copyOf(read.get()))));
 		this.logger = logger;
 		this.annotated = SingletonSupplier.of(annotated);
 		this.regions = SingletonSupplier.of(regions);
@@ -134,6 +139,14 @@ public final class LocalCaches {
 
 	public boolean includes(String name) {
 		return this.names.includes(name);
+	}
+
+	/**
+	 * Return whether a cache is known to reload what an eviction removes. Listing it by
+	 * name says so.
+	 */
+	public boolean canReload(String name) {
+		return this.names.lists(name) || this.read.get().contains(name);
 	}
 
 	/**

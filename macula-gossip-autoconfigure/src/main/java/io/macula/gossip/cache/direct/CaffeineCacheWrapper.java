@@ -65,6 +65,11 @@ final class CaffeineCacheWrapper extends CaffeineCache implements CacheWrapper {
 	}
 
 	@Override
+	public @Nullable CompletableFuture<?> retrieve(Object key) {
+		return this.view.retrieve(key);
+	}
+
+	@Override
 	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
 		return this.view.retrieve(key, loader);
 	}
@@ -72,6 +77,11 @@ final class CaffeineCacheWrapper extends CaffeineCache implements CacheWrapper {
 	@Override
 	public void put(Object key, @Nullable Object value) {
 		this.view.put(key, value);
+	}
+
+	@Override
+	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
+		return this.view.putIfAbsent(key, value);
 	}
 
 	@Override

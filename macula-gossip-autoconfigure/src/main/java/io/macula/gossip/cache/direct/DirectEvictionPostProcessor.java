@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.macula.gossip.cache.coverage.CacheNames;
 import io.macula.gossip.cache.coverage.ManagedCaches;
 import io.macula.gossip.cache.eviction.BroadcastCaches;
-import io.macula.gossip.cache.eviction.CacheActivity;
+import io.macula.gossip.cache.marks.ChangeLog;
 import io.macula.gossip.cache.store.CacheDecorators;
 import io.macula.gossip.cache.store.CacheStore;
 import io.macula.gossip.cache.store.CacheWrapper;
@@ -60,7 +60,7 @@ public final class DirectEvictionPostProcessor extends AbstractAutoProxyCreator 
 	public DirectEvictionPostProcessor(Collection<String> names, ListableBeanFactory beans, DirectUsers users) {
 		this.names = new CacheNames(Set.copyOf(names));
 		this.beans = beans;
-		this.evictions = new DirectEvictions(SingletonSupplier.of(() -> beans.getBean(CacheActivity.class)));
+		this.evictions = new DirectEvictions(SingletonSupplier.of(() -> beans.getBean(ChangeLog.class)));
 		this.substitutes = new Substitutes(beans);
 		this.unwrapped = new UnwrappedBeans(users, this.evictions);
 		setProxyTargetClass(true);

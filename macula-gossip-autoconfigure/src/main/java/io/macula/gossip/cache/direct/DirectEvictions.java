@@ -1,14 +1,18 @@
 package io.macula.gossip.cache.direct;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.macula.gossip.cache.eviction.BroadcastCaches;
-import io.macula.gossip.cache.eviction.CacheActivity;
-import io.macula.gossip.cache.eviction.NotifyingCache;
-import io.macula.gossip.cache.store.CacheStore;
+import io.macula.gossip.cache.marks.ChangeLog;
+import io.macula.gossip.cache.marks.GuardedStore;
+import io.macula.gossip.cache.marks.ValueOrigin;
 import io.macula.gossip.cache.store.CacheWrapper;
 import io.macula.gossip.cache.store.LocalChanges;
 import org.jspecify.annotations.Nullable;
@@ -23,31 +27,66 @@ import org.springframework.cache.Cache;
  */
 final class DirectEvictions {
 
-	private final Supplier<CacheActivity> activity;
+	private final Supplier<ChangeLog> log;
+
+	/** By the identity of each store, because a wrapper can be collected before it. */
+	private final Map<Object, Misses> misses = Collections.synchronizedMap(new WeakHashMap<>());
 
 	private final List<Consumer<BroadcastCaches>> held = new ArrayList<>();
 
-	private @Nullable BroadcastCaches caches;
+	private volatile @Nullable BroadcastCaches caches;
 
-	DirectEvictions(Supplier<CacheActivity> activity) {
-		this.activity = activity;
+	DirectEvictions(Supplier<ChangeLog> log) {
+		this.log = log;
 	}
 
 	/**
-	 * Return a view of a cache whose evictions are sent.
+	 * Return a view of a cache whose changes are sent.
 	 */
 	Cache viewOf(Cache cache) {
-		return new NotifyingCache(cache, CacheStore.memoryOf(cache).hasLoader(), (key) -> {
-			// Other code also calls put after a cache miss, when nothing has changed
-			if (JCachePuts.isInProgress() && !LocalChanges.isSendingSuppressed(cache.getName(), key)) {
-				whenOpen((caches) -> caches.replaced(cache, key));
-			}
-		}, (key) -> evicted(cache, key), this.activity.get());
+		GuardedStore store = this.log.get().guard(cache);
+		return new DirectCache(store, this.misses.computeIfAbsent(store.identity(), (absent) -> new Misses()), this);
 	}
 
-	void evicted(Cache cache, @Nullable Object key) {
-		if (!LocalChanges.isSendingSuppressed(cache.getName(), key)) {
-			whenOpen((caches) -> caches.evicted(cache, key));
+	/**
+	 * Return whether a put that fills no miss is a change. An application fills its
+	 * caches while it starts. A cache that cannot reload may hold counters, which an
+	 * eviction would reset.
+	 */
+	boolean sendsPuts(GuardedStore store) {
+		BroadcastCaches caches = this.caches;
+		return caches != null && !caches.isStarting()
+				&& (store.isReadByAnnotation() || caches.local().canReload(store.cache().getName()));
+	}
+
+	/**
+	 * Send a changed value's eviction.
+	 * @param fill tells whether the put has turned out to be a fill, if it still can
+	 */
+	void replaced(GuardedStore store, Object key, ValueOrigin origin, @Nullable BooleanSupplier fill) {
+		whenOpen((caches) -> {
+			if (fill != null) {
+				caches.sender().replacedUnless(store, key, origin, fill);
+			}
+			else {
+				caches.sender().replaced(store.cache().getName(), key, List.of(store), origin, null);
+			}
+		});
+	}
+
+	/**
+	 * A manager has dropped a whole cache.
+	 */
+	void dropped(Cache cache) {
+		GuardedStore store = this.log.get().guard(cache);
+		store.mark(null);
+		evicted(store, null);
+	}
+
+	void evicted(GuardedStore store, @Nullable Object key) {
+		String name = store.cache().getName();
+		if (!LocalChanges.isSendingSuppressed(name, key)) {
+			whenOpen((caches) -> caches.sender().evicted(name, key, List.of(store), null));
 		}
 	}
 

@@ -1,6 +1,8 @@
 package io.macula.gossip.cache.direct;
 
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 import io.macula.gossip.cache.store.CacheWrapper;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +48,16 @@ final class JCacheCacheWrapper extends JCacheCache implements CacheWrapper {
 	@Override
 	public <T> @Nullable T get(Object key, Callable<T> loader) {
 		return this.view.get(key, loader);
+	}
+
+	@Override
+	public @Nullable CompletableFuture<?> retrieve(Object key) {
+		return this.view.retrieve(key);
+	}
+
+	@Override
+	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
+		return this.view.retrieve(key, loader);
 	}
 
 	@Override

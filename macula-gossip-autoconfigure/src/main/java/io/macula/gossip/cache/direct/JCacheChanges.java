@@ -53,7 +53,7 @@ record JCacheChanges(JCacheOperation<?> operation,
 				.resolveCaches(new Invocation(this.operation, target, arguments))) {
 				if (caches != null && CacheDecorators.withoutTransactions(cache) instanceof CacheWrapper wrapper
 						&& caches.local().resolved(wrapper.unwrappedCache()).covered()) {
-					caches.evictEarly(wrapper.unwrappedCache(), key(target, arguments));
+					caches.sender().evictEarly(caches.log().guard(wrapper.unwrappedCache()), key(target, arguments));
 				}
 			}
 		}

@@ -1,14 +1,17 @@
 package io.macula.gossip.cache.direct;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 import javax.cache.annotation.CachePut;
+import javax.cache.annotation.CacheResult;
 
-import io.macula.gossip.broadcast.Transactions;
 import io.macula.gossip.cache.eviction.BroadcastCaches;
 import io.macula.gossip.cache.eviction.CachedCall;
+import io.macula.gossip.cache.marks.ValueOrigin;
+import io.macula.gossip.support.OptionalClass;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -19,17 +22,23 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Marks the puts of JCache's {@code @CachePut}, which are changes and not fills.
+ * Marks the puts of JCache's {@code @CachePut} and of a {@code @CacheResult} with
+ * {@code skipGet}, which are changes and not fills.
  */
 public final class JCachePuts {
 
-	private static final ThreadLocal<@Nullable Boolean> inProgress = new ThreadLocal<>();
+	private static final boolean TRANSACTIONS = OptionalClass.TRANSACTIONS.isPresent();
+
+	private static final ThreadLocal<@Nullable ValueOrigin> inProgress = new ThreadLocal<>();
 
 	private JCachePuts() {
 	}
 
-	static boolean isInProgress() {
-		return Boolean.TRUE.equals(inProgress.get());
+	/**
+	 * Return when the call began whose put this thread is making, if that is a change.
+	 */
+	static @Nullable ValueOrigin changeInProgress() {
+		return inProgress.get();
 	}
 
 	/**
@@ -44,8 +53,8 @@ public final class JCachePuts {
 				? Interceptor.copyOf(bean, caches) : bean;
 	}
 
-	private static @Nullable Object marked(boolean put, Supplier<@Nullable Object> action) {
-		Boolean outer = inProgress.get();
+	private static @Nullable Object marked(@Nullable ValueOrigin put, Supplier<@Nullable Object> action) {
+		ValueOrigin outer = inProgress.get();
 		inProgress.set(put);
 		try {
 			return action.get();
@@ -77,9 +86,11 @@ public final class JCachePuts {
 				@Nullable Object[] arguments) {
 			JCacheOperation<?> operation = getCacheOperationSource().getCacheOperation(method,
 					AopProxyUtils.ultimateTargetClass(target));
-			boolean put = operation != null && operation.getCacheAnnotation() instanceof CachePut;
-			if (put && Transactions.isActive()) {
-				Commit.mark();
+			ValueOrigin put = (operation != null && isChange(operation.getCacheAnnotation()))
+					? this.caches.get().map((caches) -> ValueOrigin.ofThisThread(caches.log().position())).orElse(null)
+					: null;
+			if (put != null && TRANSACTIONS) {
+				Commit.mark(put);
 			}
 			CacheOperationInvoker call = (operation != null && JCacheChanges.follow(operation.getCacheAnnotation()))
 					? new CachedCall(invoker, new JCacheChanges(operation, this.caches), target, method, arguments)
@@ -89,20 +100,25 @@ public final class JCachePuts {
 
 		@Override
 		protected @Nullable Object invokeOperation(CacheOperationInvoker invoker) {
-			return marked(false, invoker::invoke);
+			return marked(null, invoker::invoke);
+		}
+
+		private static boolean isChange(Annotation annotation) {
+			return annotation instanceof CachePut || (annotation instanceof CacheResult result && result.skipGet());
 		}
 
 	}
 
 	/**
-	 * A transaction-aware manager puts after the commit. The transaction's fills then
-	 * count as changes too, which is safe.
+	 * A transaction-aware manager puts after the commit, also if no transaction has
+	 * begun, as under {@code PROPAGATION_SUPPORTS}. The fills then count as changes too,
+	 * which is safe.
 	 */
-	private record Commit() implements TransactionSynchronization {
+	private record Commit(ValueOrigin origin) implements TransactionSynchronization {
 
-		static void mark() {
+		static void mark(ValueOrigin origin) {
 			if (TransactionSynchronizationManager.isSynchronizationActive()) {
-				TransactionSynchronizationManager.registerSynchronization(new Commit());
+				TransactionSynchronizationManager.registerSynchronization(new Commit(origin));
 			}
 		}
 
@@ -113,7 +129,9 @@ public final class JCachePuts {
 
 		@Override
 		public void afterCommit() {
-			inProgress.set(true);
+			if (inProgress.get() == null) {
+				inProgress.set(this.origin);
+			}
 		}
 
 		@Override

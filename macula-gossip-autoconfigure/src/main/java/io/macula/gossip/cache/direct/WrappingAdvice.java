@@ -77,7 +77,7 @@ public final class WrappingAdvice implements MethodInterceptor {
 		// Afterwards no manager lists them, so they would pass for a resolver's
 		dropped.forEach((cache) -> reportUse(target, cache.getName(), cache));
 		Object result = call.proceed();
-		dropped.forEach((cache) -> this.evictions.evicted(cache, null));
+		dropped.forEach(this.evictions::dropped);
 		String method = call.getMethod().getName();
 		if (method.equals("removeCache")) {
 			dropped.forEach(this::release);

@@ -1,50 +1,47 @@
 package io.macula.gossip.cache.eviction;
 
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Audience;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.ChannelPolicy;
 import io.macula.gossip.broadcast.Item;
-import io.macula.gossip.broadcast.Receiver;
-import io.macula.gossip.broadcast.Transactions;
 import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.cache.coverage.CacheCoverage;
 import io.macula.gossip.cache.coverage.LocalCaches;
 import io.macula.gossip.cache.coverage.UsedCaches;
-import io.macula.gossip.cache.key.KeyPattern;
-import io.macula.gossip.cache.key.UnreadableKeyException;
-import io.macula.gossip.cache.store.CacheDecorators;
-import io.macula.gossip.cache.store.CacheMemory;
-import io.macula.gossip.cache.store.CacheStore;
+import io.macula.gossip.cache.marks.ChangeLog;
+import io.macula.gossip.cache.marks.GuardedStore;
+import io.macula.gossip.cache.marks.PauseLease;
+import io.macula.gossip.cache.marks.ValueOrigin;
 import io.macula.gossip.cache.store.LocalChanges;
-import io.macula.gossip.cache.store.StoreKey;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.support.Advisory;
-import io.macula.gossip.support.LogText;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
+import io.macula.gossip.support.Mocks;
+import io.macula.gossip.support.ServiceInternals;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.cache.Cache;
 import org.springframework.util.Assert;
 
 /**
- * Sends evictions to the other instances, and applies theirs. Whenever some may have been
- * lost, all caches are cleared.
+ * Connects the caches of this instance with those of the others. It owns the
+ * {@link EvictionSender} and the {@link EvictionReceiver}, and implements
+ * {@link ClusterCaches}. Thread-safe.
  */
-public final class BroadcastCaches implements Receiver.Positioned, SmartInitializingSingleton, DisposableBean {
+public final class BroadcastCaches implements BeanFactoryAware, SmartInitializingSingleton, DisposableBean {
 
 	/**
 	 * A new node may have been running on the other side of a partition, and a node that
@@ -60,55 +57,56 @@ public final class BroadcastCaches implements Receiver.Positioned, SmartInitiali
 	 */
 	public static final String FLUSH_PROCESS = "macula_gossip_flush";
 
-	private static final Log logger = LogFactory.getLog(ClusterCaches.class);
-
-	/**
-	 * The last item of an instance that stops normally. An item's name is otherwise that
-	 * of a cache, and an empty payload clears it.
-	 */
-	private static final Item STOPPING = new Item("", new byte[0]);
+	private static final int RENEWALS_OF_A_LEASE = 10;
 
 	private final Broadcast broadcast;
 
 	private final LocalCaches caches;
 
-	private final Audience instances;
+	private final ChangeLog log;
 
-	private final CacheActivity activity;
+	private final Duration maxPause;
 
-	private final EvictionQueues evictions;
+	private final OwnedThreads threads = new OwnedThreads();
 
-	private final EvictionProgress progress;
+	private final ScheduledExecutorService timer = this.threads.timer("gossip-cache-timer-");
+
+	private final EvictionQueues queues;
 
 	private final OrderedEvictions order;
 
+	private final EvictionSender sender;
+
+	private final EvictionReceiver receiver;
+
 	private final Flushes flushes;
 
-	private final Supplier<Boolean> reactiveTransactions;
+	/** Only {@code SpringApplication} makes a context ready. */
+	private volatile boolean becomesReady;
 
 	/**
-	 * The instances whose last item was {@link #STOPPING}. Used only by the channel's
-	 * thread.
+	 * Create an instance.
+	 * @param maxPause the longest pause of this process that takes the node down nowhere
+	 * @param reactiveTransactions tells whether the application has any
 	 */
-	private final Set<NodeName> stopping = new HashSet<>();
-
-	/**
-	 * The instances that have sent an item since they connected. Used only by the
-	 * channel's thread.
-	 */
-	private final Set<NodeName> senders = new HashSet<>();
-
-	public BroadcastCaches(Broadcast broadcast, LocalCaches caches, CacheActivity activity,
-			@Nullable String application, Supplier<Boolean> reactiveTransactions) {
-		this.reactiveTransactions = reactiveTransactions;
+	public BroadcastCaches(Broadcast broadcast, LocalCaches caches, ChangeLog log, @Nullable String application,
+			Duration maxPause, Supplier<Boolean> reactiveTransactions) {
 		this.broadcast = broadcast;
 		this.caches = caches;
-		this.activity = activity;
-		this.instances = Audience.of(application);
-		this.evictions = new EvictionQueues(broadcast.statistics(), activity);
-		this.progress = new EvictionProgress(broadcast.cluster(), this.evictions, broadcast.statistics());
-		this.order = new OrderedEvictions(broadcast, this.instances, this.progress);
+		this.log = log;
+		this.maxPause = maxPause;
+		log.reportTo(broadcast.statistics());
+		this.queues = new EvictionQueues(broadcast.statistics(), log);
+		EvictionProgress progress = new EvictionProgress(broadcast.cluster(), this.queues, broadcast.statistics());
+		this.order = new OrderedEvictions(broadcast, Audience.of(application), progress);
+		this.sender = new EvictionSender(broadcast, this.order, this.queues, this.timer, reactiveTransactions);
+		this.receiver = new EvictionReceiver(broadcast, caches, this.queues, progress, this.order);
 		this.flushes = new Flushes(broadcast, this.order);
+	}
+
+	@Override
+	public void setBeanFactory(BeanFactory beans) {
+		this.becomesReady = beans.containsBean("springApplicationArguments");
 	}
 
 	@Override
@@ -116,8 +114,22 @@ public final class BroadcastCaches implements Receiver.Positioned, SmartInitiali
 		// Logs the caches that are skipped
 		Advisory.check("which caches are covered", () -> this.caches.find((name) -> true));
 		Advisory.find("the changes that send no evictions", this.caches::limitations).forEach(this::limitation);
-		this.broadcast.open(this);
+		this.broadcast.open(this.receiver);
 		this.flushes.open();
+		if (Mocks.messengerOf(this.broadcast.cluster()).isPresent()) {
+			this.log.lease().configure(this.maxPause, () -> this.receiver.clearAll("this process was paused"));
+			long period = this.maxPause.toNanos() / RENEWALS_OF_A_LEASE;
+			this.timer.scheduleWithFixedDelay(this::tick, period, period, TimeUnit.NANOSECONDS);
+		}
+	}
+
+	private void tick() {
+		this.log.purge();
+		PauseLease lease = this.log.lease();
+		if (!lease.renew(this.broadcast.cluster().isRunning() && !this.flushes.others().isEmpty())) {
+			// Finding the caches runs the application's code, which a timer must not
+			this.broadcast.handleLater(new Item("", EvictionQueues.ALL), lease::check);
+		}
 	}
 
 	/**
@@ -129,13 +141,33 @@ public final class BroadcastCaches implements Receiver.Positioned, SmartInitiali
 	}
 
 	void evict(String cache, Object key) {
-		List<Cache> here = named(cache);
-		changeHere(here, key, (local) -> local.evict(key));
-		send(cache, key, here, true, null);
+		evictHere(cache, key, (local) -> local.evict(key));
+	}
+
+	void clear(String cache) {
+		evictHere(cache, null, Cache::clear);
+	}
+
+	private void evictHere(String name, @Nullable Object key, Consumer<Cache> eviction) {
+		List<Cache> here = named(name);
+		for (Cache cache : here) {
+			CoveredCache covered = resolve(cache);
+			LocalChanges.runSentByCaller(cache.getName(), key, () -> {
+				eviction.accept((covered != null) ? covered.newView(null) : cache);
+				return true;
+			});
+		}
+		this.sender.evicted(name, key, storesOf(here), null);
 	}
 
 	void evictOnOthers(String cache, Object key) {
-		send(cache, key, named(cache), false, null);
+		List<GuardedStore> stores = storesOf(named(cache));
+		stores.forEach((store) -> store.mark(key));
+		this.sender.replaced(cache, key, stores, ValueOrigin.ofThisThread(this.log.position()), null);
+	}
+
+	private List<GuardedStore> storesOf(List<Cache> caches) {
+		return caches.stream().filter((cache) -> this.caches.resolved(cache).covered()).map(this.log::guard).toList();
 	}
 
 	/**
@@ -153,24 +185,6 @@ public final class BroadcastCaches implements Receiver.Positioned, SmartInitiali
 	}
 
 	/**
-	 * Drop an entry from memory and send its eviction, although the method that changes
-	 * it has not ended.
-	 */
-	public void evictEarly(Cache cache, @Nullable Object key) {
-		Item item = new Item(cache.getName(), encode(cache.getName(), key));
-		CacheMemory memory = CacheStore.memoryOf(cache);
-		this.order.afterCompletion(() -> {
-			send(item);
-			LocalChanges.runWithoutSending(() -> repeat(memory, key, item));
-		});
-	}
-
-	private void send(Item item) {
-		this.broadcast.send(item, this.instances)
-			.thenAccept((receipt) -> receipt.unreachable().forEach(this::warnOfUnreachable));
-	}
-
-	/**
 	 * Return the API of this object. It is a bean of its own, so that a spy on it sees
 	 * only the application's calls.
 	 * @return the API
@@ -179,32 +193,19 @@ public final class BroadcastCaches implements Receiver.Positioned, SmartInitiali
 		return new GossipClusterCaches(this);
 	}
 
-	void clear(String cache) {
-		List<Cache> here = named(cache);
-		changeHere(here, null, Cache::clear);
-		send(cache, null, here, true, null);
+	public EvictionSender sender() {
+		return this.sender;
 	}
 
-	private void changeHere(List<Cache> here, @Nullable Object key, Consumer<Cache> change) {
-		for (Cache cache : here) {
-			Supplier<Boolean> local = () -> {
-				change.accept(cache);
-				return true;
-			};
-			LocalChanges.runSentByCaller(cache.getName(), key,
-					this.caches.resolved(cache).covered() ? () -> this.activity.write(cache, local) : local);
-		}
+	public ChangeLog log() {
+		return this.log;
 	}
 
 	/**
-	 * Send an eviction that the application has made directly.
+	 * Return whether the application has yet to finish its start-up, with its runners.
 	 */
-	public void evicted(Cache cache, @Nullable Object key) {
-		send(cache.getName(), key, List.of(cache), true, null);
-	}
-
-	public void replaced(Cache cache, Object key) {
-		send(cache.getName(), key, List.of(cache), false, null);
+	public boolean isStarting() {
+		return this.becomesReady && !ServiceInternals.of(this.broadcast.cluster()).hasBeenReady();
 	}
 
 	public LocalCaches local() {
@@ -216,9 +217,7 @@ public final class BroadcastCaches implements Receiver.Positioned, SmartInitiali
 	 * @param message what is not covered, and the fix
 	 */
 	public void limitation(String message) {
-		if (!this.broadcast.isStandalone()) {
-			this.broadcast.statistics().limitation(message);
-		}
+		this.sender.limitation(message);
 	}
 
 	/**
@@ -241,17 +240,11 @@ public final class BroadcastCaches implements Receiver.Positioned, SmartInitiali
 	}
 
 	/**
-	 * Return the cache to use for an annotated operation.
-	 * @param observed whether the operation changes or locks entries
-	 * @param reactive holds the evictions of a reactive method
+	 * Return a cache that an annotation uses, if it is covered.
 	 */
-	public Cache resolve(Cache cache, boolean observed, @Nullable ReactiveEvictions reactive) {
+	public @Nullable CoveredCache resolve(Cache cache) {
 		UsedCaches.Use use = this.caches.resolved(cache);
-		return (use.covered() && (observed || use.hasLoader())) ? new NotifyingCache(cache, use.hasLoader(), (key) -> {
-			if (observed) {
-				send(cache.getName(), key, List.of(cache), false, reactive);
-			}
-		}, (key) -> send(cache.getName(), key, List.of(cache), true, reactive), this.activity) : cache;
+		return use.covered() ? new CoveredCache(cache, this.log.guard(cache), use.hasLoader()) : null;
 	}
 
 	/**
@@ -279,158 +272,12 @@ public final class BroadcastCaches implements Receiver.Positioned, SmartInitiali
 		return this.caches.named(cache);
 	}
 
-	/**
-	 * Send an eviction when the transaction ends. A rollback does not prove that nothing
-	 * has changed: an inner transaction may have committed.
-	 * @param here the local caches that have changed
-	 * @param repeat whether to evict them again then, because a reader may have cached
-	 * the old value meanwhile
-	 */
-	private void send(String cache, @Nullable Object key, List<Cache> here, boolean repeat,
-			@Nullable ReactiveEvictions reactive) {
-		List<CacheMemory> memories = here.stream()
-			.filter((local) -> this.caches.resolved(local).covered())
-			.map(CacheStore::memoryOf)
-			.toList();
-		Item item = new Item(cache, encode(cache, key));
-		Runnable send = () -> {
-			send(item);
-			if (repeat && (reactive != null || Transactions.isCompleted())) {
-				LocalChanges.runWithoutSending(() -> memories.forEach((memory) -> repeat(memory, key, item)));
-			}
-		};
-		if (reactive != null) {
-			reactive.execute(() -> Transactions.afterCompletion(send));
-		}
-		else if (!this.order.afterCompletion(send) && this.reactiveTransactions.get()) {
-			limitation(
-					"An eviction from the cache '%s' was sent at once. If it is part of a reactive transaction, that is before the commit: put @CacheEvict on a method that returns a Mono or Flux, or is a suspend function."
-						.formatted(cache));
-		}
-	}
-
-	/**
-	 * Plain Spring does nothing at this point, so the caller must not wait for a load.
-	 */
-	private void repeat(CacheMemory memory, @Nullable Object key, Item item) {
-		if (memory.hasWriter()) {
-			this.activity.clearWriteThrough(memory, this.broadcast.statistics());
-		}
-		else if (this.activity.loading().mayHoldALock(memory.cache(), key)) {
-			repeatDuringALoad(memory, key, item);
-		}
-		else if (key != null) {
-			// Unlike this, evictIfPresent waits for an asynchronous load
-			CacheDecorators.withoutTransactions(memory.cache()).evict(key);
-		}
-		else {
-			memory.clear();
-		}
-	}
-
-	/**
-	 * Drop the entries that are not loading at once, because the caller may read them
-	 * next.
-	 */
-	private void repeatDuringALoad(CacheMemory memory, @Nullable Object key, Item item) {
-		List<Object> keys = new ArrayList<>();
-		if (key == null) {
-			Optional.ofNullable(memory.keys()).ifPresent((stored) -> stored.forEach(keys::add));
-		}
-		else if (memory.hasLoader()) {
-			keys.add(key);
-		}
-		LoadingKeys loading = this.activity.loading();
-		keys.removeAll(memory.hasLoader() ? loading.evictAfterReads(memory.cache(), key, this.broadcast.statistics())
-				: loading.of(new StoreKey(memory.cache())));
-		keys.forEach(CacheDecorators.withoutTransactions(memory.cache())::evict);
-		if (key == null || !memory.hasLoader()) {
-			this.evictions.add(memory.cache(), item.payload());
-			this.order.ownQueued();
-		}
-	}
-
-	private byte[] encode(String cache, @Nullable Object key) {
-		try {
-			return (key != null) ? KeyPattern.encode(key) : EvictionQueues.ALL;
-		}
-		catch (UnreadableKeyException ex) {
-			limitation(ex.warningFor(cache));
-			return EvictionQueues.ALL;
-		}
-		catch (IllegalArgumentException ex) {
-			warnOfClearing(cache, ex);
-			return EvictionQueues.ALL;
-		}
-	}
-
-	private void warnOfUnreachable(NodeName node) {
-		this.broadcast.statistics()
-			.warn("unreachable", node.value(),
-					"A cache eviction did not reach %s. If its link was lost, or either node was overloaded, it clears its caches. If it lacks macula.gossip.cache.names, its entries stay until they expire."
-						.formatted(node));
-	}
-
-	private void warnOfClearing(String cache, IllegalArgumentException cause) {
-		limitation("Evictions clear the whole cache '%s' on other instances, because %s. %s".formatted(cache,
-				LogText.messageOf(cause), KeyPattern.ADVICE));
-	}
-
-	@Override
-	public void received(NodeName sender, Item item) {
-		if (item.name().equals(STOPPING.name())) {
-			this.stopping.add(sender);
-			return;
-		}
-		this.stopping.remove(sender);
-		this.senders.add(sender);
-		this.caches.find(item.name()::equals).forEach((cache) -> this.evictions.add(cache, item.payload()));
-	}
-
-	@Override
-	public void missed(NodeName sender, long count) {
-		clearAll(this.senders.contains(sender) ? "%d evictions from %s were missed".formatted(count, sender)
-				: "%s made changes before it connected to this instance. That is normal when an instance joins."
-					.formatted(sender));
-	}
-
-	@Override
-	public void disconnected(GossipNode node) {
-		this.senders.remove(node.name());
-		if (!this.stopping.remove(node.name()) && this.instances.includes(node.application())) {
-			clearAll("the link to %s was lost".formatted(node.name()));
-		}
-		this.progress.disconnected(node.name());
-	}
-
-	@Override
-	public void reached(NodeName sender, long stream, long count) {
-		this.progress.reached(sender, stream, count);
-	}
-
-	@Override
-	public void stopping() {
-		this.broadcast.send(STOPPING, this.instances);
-	}
-
-	@Override
-	public void awaitIdle(long deadline) throws InterruptedException {
-		this.evictions.awaitIdle(deadline);
-	}
-
 	@Override
 	public void destroy() {
+		this.log.lease().end();
+		this.threads.shutDown(this.timer);
 		this.flushes.close();
-		this.evictions.close();
-	}
-
-	private void clearAll(String reason) {
-		List<Cache> all = this.caches.find((name) -> true);
-		all.forEach((cache) -> this.evictions.add(cache, EvictionQueues.ALL));
-		if (!all.isEmpty()) {
-			logger.info("Cleared the caches %s, because %s"
-				.formatted(all.stream().map(Cache::getName).sorted().toList(), reason));
-		}
+		this.queues.close();
 	}
 
 }

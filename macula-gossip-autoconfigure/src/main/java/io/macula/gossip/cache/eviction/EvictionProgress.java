@@ -24,6 +24,9 @@ final class EvictionProgress {
 	 */
 	static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+	/** An event that has waited behind a slow listener still follows a quick removal. */
+	private static final Duration MIN_WAIT = Duration.ofMillis(250);
+
 	private static final int MAX_SENDERS = 4096;
 
 	/** By stream, because a restarted instance can keep its name. */
@@ -67,21 +70,26 @@ final class EvictionProgress {
 
 	/**
 	 * Wait until an instance's evictions have been applied, and warn if they have not.
+	 * @param since when the event or request arrived, as a {@link System#nanoTime()}
+	 * @param event whether an event waits, which need not do so for long where the marks
+	 * protect a store
 	 */
-	boolean await(NodeName sender, Position position) {
-		long deadline = System.nanoTime() + TIMEOUT.toNanos();
+	boolean await(NodeName sender, Position position, long since, boolean event) {
 		try {
 			Progress progress = of(position.stream());
-			if (progress.applied.get() >= position.count()) {
+			if (event && progress.applied.get() >= position.count()) {
 				return true;
 			}
+			long now = System.nanoTime();
+			long deadline = now + Math.max(since + TIMEOUT.toNanos() - now, MIN_WAIT.toNanos());
 			if (!awaitQueued(sender, progress, position.count(), deadline)) {
 				return late(sender.value(), "have not arrived");
 			}
 			// One wait serves all that is queued, so a burst shares one scan of the keys
 			long queued = progress.queued;
-			if (!awaitQueues(sender.value(), deadline)) {
-				return false;
+			if (!this.queues.awaitRemoved(since, deadline, event)
+					|| !(event || this.queues.log().awaitOutdatedLoads(deadline))) {
+				return late(sender.value(), "wait for a slow load of a cache entry");
 			}
 			progress.applied.accumulateAndGet(queued, Math::max);
 			return true;
@@ -90,19 +98,6 @@ final class EvictionProgress {
 			Thread.currentThread().interrupt();
 			return false;
 		}
-	}
-
-	void awaitOwn() {
-		try {
-			awaitQueues("this instance", System.nanoTime() + TIMEOUT.toNanos());
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-	}
-
-	private boolean awaitQueues(String sender, long deadline) throws InterruptedException {
-		return this.queues.awaitApplied(deadline) || late(sender, "wait for a slow load of a cache entry");
 	}
 
 	private synchronized boolean awaitQueued(NodeName sender, Progress progress, long count, long deadline)

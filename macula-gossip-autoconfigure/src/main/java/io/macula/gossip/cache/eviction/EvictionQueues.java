@@ -1,7 +1,6 @@
 package io.macula.gossip.cache.eviction;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,25 +9,24 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.cache.key.KeyPattern;
 import io.macula.gossip.cache.key.KeySearch;
 import io.macula.gossip.cache.key.UnreadableKeyException;
-import io.macula.gossip.cache.store.CacheMemory;
-import io.macula.gossip.cache.store.CacheStore;
-import io.macula.gossip.cache.store.LocalChanges;
-import io.macula.gossip.cache.store.StoreKey;
+import io.macula.gossip.cache.marks.ChangeLog;
+import io.macula.gossip.cache.marks.GuardedStore;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.support.LogText;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
 import org.springframework.util.Assert;
 
 /**
- * Applies other instances' evictions, with one queue for each cache. An eviction blocks
- * while its entry is being loaded, and must not delay those of other caches. Thread-safe.
+ * Marks the evictions of other instances at once, and removes their entries in the
+ * background. Each store has its own queue, because a removal can block behind a load.
+ * Thread-safe.
  */
 public final class EvictionQueues {
 
@@ -46,146 +44,161 @@ public final class EvictionQueues {
 
 	private static final int OVERHEAD_BYTES = 24;
 
+	/** A longer key counts as several marks. */
+	private static final int BYTES_OF_A_MARK = 256;
+
+	/**
+	 * How long an event waits for a store that Spring is loading into. Its marks protect
+	 * the reads through Spring, so only a native read needs the removal.
+	 */
+	private static final long SHORT_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
 	private final OwnedThreads threads = new OwnedThreads();
 
 	private final ThreadPoolExecutor executor = this.threads.elastic("gossip-cache-eviction-", MAX_THREADS);
 
 	/**
-	 * The queues of the caches on which a thread is working.
+	 * The queues of the stores on which a thread is working.
 	 */
-	private final Map<StoreKey, Backlog> backlogs = new HashMap<>();
+	private final Map<Object, Backlog> backlogs = new HashMap<>();
 
 	private final Statistics statistics;
 
-	private final CacheActivity activity;
+	private final ChangeLog log;
 
-	private final LoadingKeys loading;
-
-	public EvictionQueues(Statistics statistics, CacheActivity activity) {
-		this.activity = activity;
-		this.loading = activity.loading();
+	public EvictionQueues(Statistics statistics, ChangeLog log) {
 		this.statistics = statistics;
+		this.log = log;
 	}
 
 	/**
-	 * Evict an entry soon.
-	 * @param cache the cache
+	 * Mark an entry as evicted in some caches, at one position, and remove it soon.
 	 * @param key an encoded {@link KeyPattern}, or {@link #ALL}
 	 */
-	public void add(Cache cache, byte[] key) {
-		StoreKey store = new StoreKey(cache);
-		boolean idle;
-		boolean fits;
+	public void add(List<Cache> caches, byte[] key) {
+		KeyPattern pattern = decode(key, caches);
+		List<GuardedStore> stores = caches.stream().map(this.log::guard).toList();
+		List<Backlog> idle = new ArrayList<>(1);
+		List<Cache> overflowed = new ArrayList<>(0);
 		synchronized (this) {
-			idle = !this.backlogs.containsKey(store);
-			fits = this.backlogs.computeIfAbsent(store, (absent) -> new Backlog()).add(key);
-		}
-		if (!fits) {
-			this.statistics.warn("backlog", cache.getName(),
-					"Clearing the cache '%s', because evictions arrive faster than they can be applied."
-						.formatted(cache.getName()));
-		}
-		if (idle) {
-			Runnable task = () -> LocalChanges.runWithoutSending(() -> drain(cache, store));
-			try {
-				this.executor.execute(task);
+			Eviction eviction = new Eviction(pattern,
+					this.log.queued(stores, pattern, 1 + key.length / BYTES_OF_A_MARK));
+			for (GuardedStore store : stores) {
+				Backlog backlog = this.backlogs.get(store.identity());
+				if (backlog == null) {
+					backlog = new Backlog(store);
+					this.backlogs.put(store.identity(), backlog);
+					idle.add(backlog);
+				}
+				if (!backlog.add(eviction, key.length)) {
+					overflowed.add(store.cache());
+				}
 			}
-			catch (RejectedExecutionException | Error ex) {
-				task.run();
-			}
+		}
+		overflowed.forEach((cache) -> this.statistics.warn("backlog", cache.getName(),
+				"Clearing the cache '%s', because evictions arrive faster than they can be applied."
+					.formatted(cache.getName())));
+		idle.forEach(this::start);
+	}
+
+	private @Nullable KeyPattern decode(byte[] key, List<Cache> caches) {
+		try {
+			KeyPattern pattern = (key.length > 0) ? KeyPattern.decode(key) : null;
+			Assert.isTrue(pattern == null || !pattern.kind().equals("null"), "a key is null");
+			return pattern;
+		}
+		catch (IllegalArgumentException ex) {
+			caches.forEach((cache) -> warnOfClearing(cache, ex));
+			return null;
 		}
 	}
 
-	private void drain(Cache cache, StoreKey store) {
-		for (List<byte[]> keys = next(store); !keys.isEmpty(); keys = next(store)) {
+	private void start(Backlog backlog) {
+		try {
+			this.executor.execute(() -> drain(backlog));
+		}
+		catch (RejectedExecutionException | Error ex) {
+			drain(backlog);
+		}
+	}
+
+	private void drain(Backlog backlog) {
+		GuardedStore store = backlog.store;
+		for (List<Eviction> evictions = next(backlog); !evictions.isEmpty(); evictions = next(backlog)) {
 			try {
-				CacheMemory memory = CacheStore.memoryOf(cache);
-				if (memory.hasWriter()) {
-					this.activity.clearWriteThrough(memory, this.statistics);
-				}
-				else if (keys.get(0).length == 0 || !evict(cache, store, keys)) {
-					List<Object> loading = this.loading.of(store);
-					memory.clear();
-					loading.forEach((key) -> drop(cache, store, key));
+				if (store.memory().hasWriter() || evictions.get(0).key() == null || !remove(store, evictions)) {
+					store.clear();
 				}
 			}
 			catch (RuntimeException | Error ex) {
-				this.statistics.warn("failed", cache.getName(),
-						"Failed to clear the cache '%s', which may now be stale: %s".formatted(cache.getName(),
+				this.statistics.warn("failed", store.cache().getName(),
+						"Failed to clear the cache '%s', which may now be stale: %s".formatted(store.cache().getName(),
 								LogText.sanitize(ex.toString())));
 			}
+			store.removedUpTo(evictions.get(evictions.size() - 1).position());
 		}
 	}
 
 	/**
-	 * Take a cache's whole backlog. Only its first eviction can be {@link #ALL}.
+	 * Take a store's whole backlog. Only its first eviction can be a clear.
 	 */
-	private synchronized List<byte[]> next(StoreKey store) {
-		List<byte[]> keys = Objects.requireNonNull(this.backlogs.get(store)).takeAll();
-		if (keys.isEmpty()) {
-			this.backlogs.remove(store);
+	private synchronized List<Eviction> next(Backlog backlog) {
+		List<Eviction> evictions = backlog.takeAll();
+		if (evictions.isEmpty()) {
+			this.backlogs.remove(backlog.store.identity());
 		}
 		notifyAll();
-		return keys;
+		return evictions;
 	}
 
 	/**
-	 * Evict entries, with at most one scan.
+	 * Remove entries, with at most one scan.
 	 * @return {@code false} if a key cannot be found in this kind of cache
 	 */
-	private boolean evict(Cache cache, StoreKey store, List<byte[]> keys) {
+	private boolean remove(GuardedStore store, List<Eviction> evictions) {
 		try {
 			KeySearch search = new KeySearch();
-			for (byte[] key : keys) {
-				KeyPattern pattern = KeyPattern.decode(key);
-				if (pattern.isComplete()) {
-					drop(cache, store, Objects.requireNonNull(pattern.toKey(), "a key is null"));
+			for (Eviction eviction : evictions) {
+				KeyPattern key = Objects.requireNonNull(eviction.key());
+				if (key.isComplete()) {
+					store.removeQueued(Objects.requireNonNull(key.toKey()), eviction.position());
 				}
 				else {
-					search.add(pattern);
+					search.add(key, eviction.position());
 				}
 			}
 			if (!search.isEmpty()) {
-				scan(cache, store, search);
-				search.unrecognized()
-					.stream()
-					.filter(UnreadableKeyException::mayExplain)
-					.forEach((type) -> this.statistics
-						.limitation(new UnreadableKeyException(type).warningFor(cache.getName())));
+				scan(store, search);
 			}
 			return true;
 		}
 		catch (UnreadableKeyException ex) {
-			this.statistics.limitation(ex.warningFor(cache.getName()));
+			this.statistics.limitation(ex.warningFor(store.cache().getName()));
 			return false;
 		}
 		catch (RuntimeException ex) {
-			this.statistics.warn("unreadable key", cache.getName(),
-					"Evictions from other instances clear the whole cache '%s', because %s. Use strings, numbers, UUIDs or dates as keys."
-						.formatted(cache.getName(), LogText.sanitize(LogText.messageOf(ex))));
+			warnOfClearing(store.cache(), ex);
 			return false;
 		}
 	}
 
-	/**
-	 * A JCache need not wait for an entry that is loading, and older versions of
-	 * Caffeine's do not.
-	 */
-	private void drop(Cache cache, StoreKey store, Object key) {
-		if (CacheStore.isJCache(cache.getNativeCache())) {
-			this.loading.afterEach(store, key::equals, () -> cache.evictIfPresent(key), this.statistics);
-		}
-		cache.evictIfPresent(key);
+	private void scan(GuardedStore store, KeySearch search) {
+		Stream<Object> stored = store.keys();
+		Assert.isTrue(stored != null, "the cache cannot be searched for a key");
+		stored.filter((key) -> search.find(key) != 0)
+			.toList()
+			.forEach((key) -> store.removeQueued(key, search.find(key)));
+		search.unrecognized()
+			.stream()
+			.filter(UnreadableKeyException::mayExplain)
+			.forEach((type) -> this.statistics
+				.limitation(new UnreadableKeyException(type).warningFor(store.cache().getName())));
 	}
 
-	private void scan(Cache cache, StoreKey store, KeySearch search) {
-		List<Object> loading = this.loading.of(store);
-		Iterable<?> stored = CacheStore.memoryOf(cache).keys();
-		Assert.isTrue(stored != null, "the cache cannot be searched for a key");
-		Stream.concat(StreamSupport.stream(stored.spliterator(), false), loading.stream())
-			.filter(search::matches)
-			.toList()
-			.forEach((key) -> drop(cache, store, key));
+	private void warnOfClearing(Cache cache, RuntimeException cause) {
+		this.statistics.warn("unreadable key", cache.getName(),
+				"Evictions from other instances clear the whole cache '%s', because %s. Use strings, numbers, UUIDs or dates as keys."
+					.formatted(cache.getName(), LogText.sanitize(LogText.messageOf(cause))));
 	}
 
 	public synchronized void awaitIdle(long deadline) throws InterruptedException {
@@ -195,32 +208,54 @@ public final class EvictionQueues {
 	}
 
 	/**
-	 * Wait until the evictions so far have been applied. A cache that misses the deadline
-	 * is not waited for again until it makes progress.
-	 * @return whether all have been applied
+	 * Wait until the entries of the evictions so far have been removed. A store that
+	 * misses the deadline is not waited for again until it makes progress.
+	 * @param since when the wait counts as begun, as a {@link System#nanoTime()}
+	 * @param marksSuffice whether to wait only briefly for a store that Spring is loading
+	 * into
+	 * @return whether no store has missed the deadline
 	 */
-	synchronized boolean awaitApplied(long deadline) throws InterruptedException {
+	synchronized boolean awaitRemoved(long since, long deadline, boolean marksSuffice) throws InterruptedException {
 		Map<Backlog, Long> wanted = new HashMap<>();
 		this.backlogs.values().forEach((backlog) -> wanted.put(backlog, backlog.added));
 		while (true) {
-			wanted.entrySet().removeIf((entry) -> entry.getKey().applied >= entry.getValue());
-			if (deadline - System.nanoTime() <= 0) {
+			long now = System.nanoTime();
+			wanted.entrySet().removeIf((entry) -> entry.getKey().removed >= entry.getValue());
+			if (marksSuffice && now - since >= SHORT_WAIT_NANOS) {
+				wanted.keySet().removeIf((backlog) -> backlog.store.isFilling());
+			}
+			if (deadline - now <= 0) {
 				wanted.keySet().forEach((backlog) -> backlog.overdue = true);
 			}
 			if (wanted.keySet().stream().allMatch((backlog) -> backlog.overdue)) {
 				return wanted.isEmpty();
 			}
-			TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+			TimeUnit.NANOSECONDS.timedWait(this, Math.min(SHORT_WAIT_NANOS, deadline - now));
 		}
+	}
+
+	ChangeLog log() {
+		return this.log;
 	}
 
 	public void close() {
 		this.threads.shutDown(this.executor);
 	}
 
+	/**
+	 * A marked eviction.
+	 *
+	 * @param key the key, or {@code null} for all
+	 * @param position its position in the change log
+	 */
+	private record Eviction(@Nullable KeyPattern key, long position) {
+	}
+
 	private static final class Backlog {
 
-		private final Deque<byte[]> keys = new ArrayDeque<>();
+		private final GuardedStore store;
+
+		private final List<Eviction> evictions = new ArrayList<>();
 
 		private int bytes;
 
@@ -228,36 +263,39 @@ public final class EvictionQueues {
 
 		private long taken;
 
-		private long applied;
+		private long removed;
 
 		private boolean overdue;
+
+		Backlog(GuardedStore store) {
+			this.store = store;
+		}
 
 		/**
 		 * Queue an eviction.
 		 * @return {@code false} if the queue overflowed
 		 */
-		boolean add(byte[] key) {
-			boolean fits = this.bytes + key.length <= MAX_QUEUE_BYTES;
-			if (key.length == 0 || !fits) {
-				this.keys.clear();
+		boolean add(Eviction eviction, int length) {
+			boolean fits = this.bytes + length <= MAX_QUEUE_BYTES;
+			if (eviction.key() == null || !fits) {
+				this.evictions.clear();
 				this.bytes = 0;
 			}
-			byte[] queued = fits ? key : ALL;
-			this.keys.add(queued);
-			this.added++;
-			this.bytes += OVERHEAD_BYTES + queued.length;
+			this.evictions.add(fits ? eviction : new Eviction(null, eviction.position()));
+			this.added = eviction.position();
+			this.bytes += OVERHEAD_BYTES + (fits ? length : 0);
 			return fits;
 		}
 
 		/**
-		 * Take the waiting evictions, because those taken before have been applied.
+		 * Take the waiting evictions, because those taken before have been removed.
 		 */
-		List<byte[]> takeAll() {
-			this.applied = this.taken;
+		List<Eviction> takeAll() {
+			this.removed = this.taken;
 			this.taken = this.added;
 			this.overdue = false;
-			List<byte[]> all = List.copyOf(this.keys);
-			this.keys.clear();
+			List<Eviction> all = List.copyOf(this.evictions);
+			this.evictions.clear();
 			this.bytes = 0;
 			return all;
 		}

@@ -12,7 +12,6 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Broadcast;
-import io.macula.gossip.broadcast.Evictions;
 import io.macula.gossip.broadcast.Position;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.OwnCalls;
@@ -30,7 +29,7 @@ final class Flushes {
 
 	private final Broadcast broadcast;
 
-	private final Evictions evictions;
+	private final OrderedEvictions evictions;
 
 	private Set<CompletableFuture<List<NodeName>>> waiting = new HashSet<>();
 
@@ -38,15 +37,15 @@ final class Flushes {
 
 	private volatile boolean open;
 
-	Flushes(Broadcast broadcast, Evictions evictions) {
+	Flushes(Broadcast broadcast, OrderedEvictions evictions) {
 		this.broadcast = broadcast;
 		this.evictions = evictions;
 	}
 
 	void open() {
 		Mocks.messengerOf(this.broadcast.cluster()).ifPresent((messenger) -> {
-			messenger.register(PROCESS, (message) -> this.evictions.await(message.node(),
-					Position.parse(Objects.requireNonNull(message.body(String.class))), System.nanoTime()));
+			messenger.register(PROCESS, (message) -> this.evictions.awaitRemoval(message.node(),
+					Position.parse(Objects.requireNonNull(message.body(String.class)))));
 			this.open = true;
 		});
 	}
@@ -117,7 +116,7 @@ final class Flushes {
 			.handle((applied, failure) -> Boolean.TRUE.equals(applied) || behind.add(node));
 	}
 
-	private List<NodeName> others() {
+	List<NodeName> others() {
 		GossipClusterService cluster = this.broadcast.cluster();
 		return cluster.getTrustedNodes()
 			.stream()

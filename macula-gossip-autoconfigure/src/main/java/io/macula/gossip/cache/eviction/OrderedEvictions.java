@@ -1,10 +1,11 @@
 package io.macula.gossip.cache.eviction;
 
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Audience;
@@ -16,7 +17,9 @@ import io.macula.gossip.broadcast.Transactions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the evictions to the events that must follow them. Thread-safe.
+ * Keeps events behind the evictions that precede them. Before an event is sent, it sends
+ * the evictions that still wait for a method or a transaction to end. On the receiver, it
+ * lets the event wait until they are applied. Thread-safe.
  */
 final class OrderedEvictions implements Evictions {
 
@@ -30,11 +33,10 @@ final class OrderedEvictions implements Evictions {
 
 	private final EvictionProgress progress;
 
-	/**
-	 * Whether an eviction of this instance has been queued, and no event has waited
-	 * since.
-	 */
-	private final AtomicBoolean ownQueued = new AtomicBoolean();
+	/** The sends that wait for a moment, because they may turn out to be unnecessary. */
+	private final Queue<Runnable> held = new ArrayDeque<>();
+
+	private volatile boolean holding;
 
 	OrderedEvictions(Broadcast broadcast, Audience instances, EvictionProgress progress) {
 		this.broadcast = broadcast;
@@ -59,8 +61,27 @@ final class OrderedEvictions implements Evictions {
 		});
 	}
 
-	void ownQueued() {
-		this.ownQueued.set(true);
+	/**
+	 * Keep a send until {@link #sendHeld()}, which precedes each event and eviction.
+	 * @return whether it is the only one
+	 */
+	boolean hold(Runnable send) {
+		synchronized (this.held) {
+			this.held.add(send);
+			this.holding = true;
+			return this.held.size() == 1;
+		}
+	}
+
+	void sendHeld() {
+		if (this.holding) {
+			synchronized (this.held) {
+				while (!this.held.isEmpty()) {
+					this.held.remove().run();
+				}
+				this.holding = false;
+			}
+		}
 	}
 
 	@Override
@@ -70,6 +91,7 @@ final class OrderedEvictions implements Evictions {
 
 	@Override
 	public void sendOwed() {
+		sendHeld();
 		CachedCall.evictEarly();
 		if (Transactions.isActive()) {
 			List<Runnable> sends = List.copyOf(owed.get());
@@ -95,14 +117,19 @@ final class OrderedEvictions implements Evictions {
 
 	@Override
 	public boolean await(NodeName sender, Position position, long arrivedAt) {
-		return !position.application().equals(this.instances.application()) || this.progress.await(sender, position);
+		return !isForThisInstance(position) || this.progress.await(sender, position, arrivedAt, true);
 	}
 
-	@Override
-	public void awaitOwn() {
-		if (this.ownQueued.getAndSet(false)) {
-			this.progress.awaitOwn();
-		}
+	/**
+	 * Wait for a limited time until the entries of another node's evictions are gone from
+	 * every store.
+	 */
+	boolean awaitRemoval(NodeName sender, Position position) {
+		return !isForThisInstance(position) || this.progress.await(sender, position, System.nanoTime(), false);
+	}
+
+	private boolean isForThisInstance(Position position) {
+		return position.application().equals(this.instances.application());
 	}
 
 }

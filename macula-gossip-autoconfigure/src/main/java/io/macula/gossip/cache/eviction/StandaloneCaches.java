@@ -27,7 +27,7 @@ public class StandaloneCaches implements ClusterCaches {
 	 * @param managers returns the application's cache managers by their bean names
 	 */
 	public StandaloneCaches(Supplier<Map<String, CacheManager>> managers) {
-		this.caches = new LocalCaches(List.of("*"), managers, Set::of, Set::of, new NoOpLog());
+		this.caches = new LocalCaches(List.of("*"), managers, Set::of, Set::of, Set::of, new NoOpLog());
 	}
 
 	@Override

@@ -1,46 +1,53 @@
 package io.macula.gossip.cache.key;
 
 import java.util.Date;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tests whether a key of a local cache is one that other instances have evicted. It
  * serves keys that cannot be rebuilt here, such as records, and holds many evictions so
- * that one scan finds them all. Not thread-safe.
+ * that one scan finds them all. One thread at a time may add, while others test.
  */
 public final class KeySearch {
 
-	private final Set<KeyPattern> wanted = new HashSet<>();
+	/** With the position of the latest change of each. */
+	private final Map<KeyPattern, Long> wanted = new ConcurrentHashMap<>();
 
 	/**
 	 * The scalars in the patterns. Nearly every key has one that is not among them, and
 	 * so needs no description. An event waits for the scan.
 	 */
-	private final Set<@Nullable Object> scalars = new HashSet<>();
+	private final Set<Object> scalars = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * The numbers of components that the patterns have for each record or data class.
 	 */
-	private final Map<String, Set<Integer>> sizes = new HashMap<>();
+	private final Map<String, Set<Integer>> sizes = new ConcurrentHashMap<>();
 
-	private final Set<Class<?>> unrecognized = new HashSet<>();
+	private final Set<Class<?>> unrecognized = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * The last record class that can be compared with the patterns. Most caches have only
 	 * one, and the check is the same for all its keys.
 	 */
-	private @Nullable Class<?> comparableRecord;
+	private volatile @Nullable Class<?> comparableRecord;
 
-	public void add(KeyPattern pattern) {
+	private volatile long last;
+
+	/**
+	 * Add an evicted key.
+	 * @param position the position of its eviction, above 0 and those before
+	 */
+	public void add(KeyPattern pattern, long position) {
+		this.wanted.put(normalize(pattern), position);
 		this.comparableRecord = null;
-		this.wanted.add(normalize(pattern));
+		this.last = position;
 	}
 
 	/**
@@ -56,9 +63,12 @@ public final class KeySearch {
 
 	private KeyPattern normalize(KeyPattern pattern) {
 		KeyPattern normal = of(pattern.kind(), pattern.text(), pattern.parts().stream().map(this::normalize).toList());
-		this.scalars.add(pattern.value());
+		if (pattern.value() != null) {
+			this.scalars.add(pattern.value());
+		}
 		if (normal.kind().equals(KeyPattern.RECORD)) {
-			this.sizes.computeIfAbsent(pattern.text(), (name) -> new HashSet<>()).add(normal.parts().size());
+			this.sizes.computeIfAbsent(pattern.text(), (name) -> ConcurrentHashMap.newKeySet())
+				.add(normal.parts().size());
 		}
 		return normal;
 	}
@@ -78,9 +88,28 @@ public final class KeySearch {
 		return new KeyPattern(normal, unnamed, null, parts);
 	}
 
-	public boolean matches(@Nullable Object key) {
-		Match match = screen(key, 0);
-		return match == Match.ASSUMED || (match == Match.POSSIBLE && this.wanted.contains(describe(key)));
+	/**
+	 * Return the position of the latest eviction that may match a key, or else 0.
+	 * @throws RuntimeException if the key cannot be read
+	 */
+	public long find(@Nullable Object key) {
+		return switch (screen(key, 0)) {
+			case NONE -> 0;
+			case POSSIBLE -> this.wanted.getOrDefault(describe(key), 0L);
+			case ASSUMED -> this.last;
+		};
+	}
+
+	/**
+	 * Like {@link #find}, but a key that cannot be read matches every eviction.
+	 */
+	public long latest(Object key) {
+		try {
+			return (this.last != 0) ? find(key) : 0;
+		}
+		catch (RuntimeException ex) {
+			return this.last;
+		}
 	}
 
 	private Match screen(@Nullable Object key, int depth) {

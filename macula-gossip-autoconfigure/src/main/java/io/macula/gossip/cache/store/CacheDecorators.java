@@ -35,7 +35,7 @@ public final class CacheDecorators {
 		return (inner != cache) ? TransactionAware.decorate(replaced) : replaced;
 	}
 
-	static Cache withTransactions(Cache cache) {
+	public static Cache withTransactions(Cache cache) {
 		return TransactionAware.decorate(cache);
 	}
 

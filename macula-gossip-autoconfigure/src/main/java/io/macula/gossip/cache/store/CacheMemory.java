@@ -45,8 +45,27 @@ public class CacheMemory {
 		return false;
 	}
 
+	/**
+	 * Remove an entry of a store that has no writer.
+	 */
+	public void remove(Object key) {
+		if (CacheStore.isCaffeine(this.cache.getNativeCache())) {
+			// Unlike this, evictIfPresent waits for an asynchronous load
+			this.cache.evict(key);
+		}
+		else {
+			this.cache.evictIfPresent(key);
+		}
+	}
+
+	/**
+	 * A clear visits each slot that the store has ever needed, so an empty one is left
+	 * alone. The application's own class may hold further entries.
+	 */
 	public void clear() {
-		this.cache.invalidate();
+		if (!(WeakCache.followsStore(this.cache) && CacheStore.isEmpty(this.cache.getNativeCache()))) {
+			this.cache.invalidate();
+		}
 	}
 
 	public final Cache cache() {

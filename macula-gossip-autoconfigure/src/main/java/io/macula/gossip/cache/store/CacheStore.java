@@ -1,7 +1,6 @@
 package io.macula.gossip.cache.store;
 
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import com.github.benmanes.caffeine.cache.LoadingCache;
@@ -86,8 +85,12 @@ public enum CacheStore {
 		return CAFFEINE && store instanceof com.github.benmanes.caffeine.cache.Cache;
 	}
 
-	public static boolean isInCaffeine(Object store, Object key) {
-		return isCaffeine(store) && keysOf(store) instanceof Set<?> keys && keys.contains(key);
+	/**
+	 * Return whether a store is a map or a Caffeine cache without entries.
+	 */
+	static boolean isEmpty(Object store) {
+		return (store instanceof ConcurrentHashMap<?, ?> map) ? map.isEmpty()
+				: isCaffeine(store) && ((com.github.benmanes.caffeine.cache.Cache<?, ?>) store).estimatedSize() == 0;
 	}
 
 	static boolean isLoadingCaffeine(Object store) {

@@ -43,6 +43,17 @@ public final class LocalChanges {
 	}
 
 	/**
+	 * Return whether this thread is in {@link #runWithoutSending}.
+	 */
+	public static boolean isRemovalInProgress() {
+		Change change = current.get();
+		while (change != null && change.cache() != null) {
+			change = change.outer();
+		}
+		return change != null;
+	}
+
+	/**
 	 * Return whether an eviction is part of a change that this thread has marked.
 	 */
 	public static boolean isSendingSuppressed(String cache, @Nullable Object key) {

@@ -1,6 +1,7 @@
 package io.macula.gossip.cache.eviction;
 
 import java.time.DayOfWeek;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -10,7 +11,8 @@ import java.util.stream.IntStream;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.cache.key.KeyPattern;
-import io.macula.gossip.cache.store.StoreKey;
+import io.macula.gossip.cache.marks.ChangeLog;
+import io.macula.gossip.cache.marks.GuardedStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,11 +31,9 @@ import static org.awaitility.Awaitility.await;
  */
 class EvictionQueuesTests {
 
-	private final CacheActivity activity = new CacheActivity();
+	private final ChangeLog log = new ChangeLog();
 
-	private final LoadingKeys loading = this.activity.loading();
-
-	private final EvictionQueues queues = new EvictionQueues(new Statistics(), this.activity);
+	private final EvictionQueues queues = new EvictionQueues(new Statistics(), this.log);
 
 	@AfterEach
 	void close() {
@@ -55,7 +55,7 @@ class EvictionQueuesTests {
 
 		}, true);
 		IntStream.range(0, 100_000).forEach((sku) -> cache.put(key(sku), sku));
-		IntStream.range(0, 5_000).forEach((sku) -> this.queues.add(cache, KeyPattern.encode(key(sku))));
+		IntStream.range(0, 5_000).forEach((sku) -> this.queues.add(List.of(cache), KeyPattern.encode(key(sku))));
 		queued.complete(null);
 		awaitIdle();
 		assertThat(scans).hasValueLessThanOrEqualTo(2);
@@ -69,10 +69,11 @@ class EvictionQueuesTests {
 		Cache cache = store.equals("simple") ? new ConcurrentMapCache("prices")
 				: new CaffeineCache("prices", Caffeine.newBuilder().maximumSize(10).build());
 		CompletableFuture<String> value = new CompletableFuture<>();
+		GuardedStore guarded = this.log.guard(cache);
 		CompletableFuture<String> load = CompletableFuture
-			.supplyAsync(() -> this.loading.get(cache, key(1), value::join));
-		await().until(() -> !this.loading.of(new StoreKey(cache)).isEmpty());
-		this.queues.add(cache, all ? EvictionQueues.ALL : KeyPattern.encode(key(1)));
+			.supplyAsync(() -> new CoveredCache(cache, guarded, false).newView(null).get(key(1), value::join));
+		await().until(guarded::isFilling);
+		this.queues.add(List.of(cache), all ? EvictionQueues.ALL : KeyPattern.encode(key(1)));
 		// The eviction must wait until the cache has loaded the value. Pause for 200 ms,
 		// which gives a faulty implementation time to evict too early.
 		this.queues.awaitIdle(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200));
@@ -80,7 +81,7 @@ class EvictionQueuesTests {
 		assertThat(load.join()).isEqualTo("old");
 		awaitIdle();
 		assertThat(cache.get(key(1))).isNull();
-		assertThat(this.loading.of(new StoreKey(cache))).isEmpty();
+		assertThat(guarded.isFilling()).isFalse();
 	}
 
 	@Test
@@ -90,7 +91,7 @@ class EvictionQueuesTests {
 		Cache cache = new ConcurrentMapCache("prices");
 		cache.put(new Sku("a", 1), 1);
 		cache.put("other", 1);
-		this.queues.add(cache, KeyPattern.encode(new EvictionQueuesTests.Sku("a")));
+		this.queues.add(List.of(cache), KeyPattern.encode(new EvictionQueuesTests.Sku("a")));
 		awaitIdle();
 		assertThat(cache.get(new Sku("a", 1))).isNull();
 		assertThat(cache.get("other")).isNotNull();
@@ -104,7 +105,7 @@ class EvictionQueuesTests {
 		Cache cache = new ConcurrentMapCache("prices");
 		Sku key = new Sku();
 		cache.put(key, 1);
-		this.queues.add(cache, KeyPattern.encode(new EvictionQueuesTests.Sku("a")));
+		this.queues.add(List.of(cache), KeyPattern.encode(new EvictionQueuesTests.Sku("a")));
 		awaitIdle();
 		assertThat(cache.get(key)).isNull();
 	}

@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.cache.key.KeyPattern;
+import io.macula.gossip.cache.marks.ChangeLog;
 import io.macula.gossip.support.MissingHints;
 import io.macula.gossip.testing.ChildProcess;
 import org.junit.jupiter.api.Test;
@@ -51,8 +52,8 @@ class NativeImageAdviceTests {
 			}
 			Cache cache = new ConcurrentMapCache("prices");
 			List.of(1, 2).forEach((number) -> cache.put(new Sku(number), "old"));
-			EvictionQueues queues = new EvictionQueues(new Statistics(), new CacheActivity());
-			queues.add(cache, KeyPattern.encode(new NativeImageAdviceTests.Sku(1)));
+			EvictionQueues queues = new EvictionQueues(new Statistics(), new ChangeLog());
+			queues.add(List.of(cache), KeyPattern.encode(new NativeImageAdviceTests.Sku(1)));
 			queues.awaitIdle(System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
 			queues.close();
 			MissingHints.check(new Hinted());

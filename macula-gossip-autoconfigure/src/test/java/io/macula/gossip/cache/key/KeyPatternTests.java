@@ -9,8 +9,8 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.broadcast.Statistics;
-import io.macula.gossip.cache.eviction.CacheActivity;
 import io.macula.gossip.cache.eviction.EvictionQueues;
+import io.macula.gossip.cache.marks.ChangeLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -38,8 +38,8 @@ class KeyPatternTests {
 	void whenAKeyIsEvictedShouldRemoveOnlyItsEntry(Object key) throws InterruptedException {
 		ConcurrentMapCache cache = new ConcurrentMapCache("prices");
 		KEYS.forEach((other) -> cache.put(other, "value"));
-		EvictionQueues queues = new EvictionQueues(new Statistics(), new CacheActivity());
-		queues.add(cache, KeyPattern.encode(key));
+		EvictionQueues queues = new EvictionQueues(new Statistics(), new ChangeLog());
+		queues.add(List.of(cache), KeyPattern.encode(key));
 		queues.awaitIdle(System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
 		queues.close();
 		assertThat(cache.getNativeCache()).hasSize(KEYS.size() - 1).doesNotContainKey(key);

@@ -156,7 +156,7 @@ class CacheSetupContractTests {
 		ApplicationContext sender = this.cluster.start(Changes.class, managers, properties);
 		ApplicationContext receiver = this.cluster.start(Changes.class, managers, properties);
 		for (Way way : Way.values()) {
-			prices(receiver).put("a", "old");
+			prices(receiver).get("a", () -> "old");
 			long sent = Changes.sent(sender);
 			TestTransactions.commit(() -> way.evict(sender, prices(sender), "a"));
 			assertThat(Changes.sent(sender) - sent)

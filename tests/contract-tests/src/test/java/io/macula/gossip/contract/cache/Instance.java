@@ -51,6 +51,13 @@ final class Instance {
 		return this.context.getBean(subject.toString(), CacheManager.class).getCache(subject.toString());
 	}
 
+	/**
+	 * Put an entry without the starter's knowledge, so that nothing is sent.
+	 */
+	void seed(Subject subject, Object key, String value) {
+		this.managers.get(subject).getCache(subject.toString()).put(key, value);
+	}
+
 	Changes changes() {
 		return this.context.getBean(Changes.class);
 	}

@@ -15,7 +15,6 @@ import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.testing.Garbage;
 import io.macula.gossip.testing.GivingUp;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -124,21 +123,12 @@ class CacheGivingUpContractTests {
 		CompletableFuture<String> load = prices.beginLoads();
 		Results.giveUp(way, prices.syncMono(new Sku("pen")));
 		direct.getBean(ClusterCaches.class).evict("prices", new Sku("pen"));
-		// The eviction has found the key, and waits for its load
-		Awaitility.await().until(CacheGivingUpContractTests::isAnEvictionWaiting);
+		cluster.settle();
 		load.complete("old");
 		cluster.settle();
 		prices.beginLoads().complete("new");
 		assertThat(Results.valueOf(prices.syncMono(new Sku("pen")))).isEqualTo("new");
 		clearOnOthers(direct, "prices");
-	}
-
-	private static boolean isAnEvictionWaiting() {
-		return Thread.getAllStackTraces()
-			.values()
-			.stream()
-			.flatMap(Stream::of)
-			.anyMatch((frame) -> frame.getMethodName().equals("evictIfPresent"));
 	}
 
 	static Stream<Arguments> drops() {

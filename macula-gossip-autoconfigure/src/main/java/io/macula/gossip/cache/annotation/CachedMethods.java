@@ -1,0 +1,86 @@
+package io.macula.gossip.cache.annotation;
+
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.macula.gossip.reactive.ReactiveMethod;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.interceptor.AbstractFallbackCacheOperationSource;
+import org.springframework.cache.interceptor.CacheEvictOperation;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CacheOperationSource;
+import org.springframework.cache.interceptor.CachePutOperation;
+import org.springframework.cache.interceptor.CacheableOperation;
+import org.springframework.util.ObjectUtils;
+
+/**
+ * Remembers what the interceptor needs to know of each method. Its look-up creates no key
+ * object, unlike Spring's, which makes up for the checks that a hit has here.
+ * Thread-safe.
+ */
+final class CachedMethods implements CacheOperationSource {
+
+	private final CacheOperationSource source;
+
+	/** For each class that has the method. */
+	private final Map<Method, CachedMethod[]> methods = new ConcurrentHashMap<>();
+
+	CachedMethods(CacheOperationSource source) {
+		this.source = source;
+	}
+
+	@Override
+	public boolean isCandidateClass(Class<?> type) {
+		return this.source.isCandidateClass(type);
+	}
+
+	@Override
+	public @Nullable Collection<CacheOperation> getCacheOperations(Method method, @Nullable Class<?> type) {
+		return of(method, type).operations();
+	}
+
+	CachedMethod of(Method method, @Nullable Class<?> type) {
+		CachedMethod[] known = this.methods.get(method);
+		for (int i = 0; known != null && i < known.length; i++) {
+			if (known[i].type() == type) {
+				return known[i];
+			}
+		}
+		CachedMethod described = describe(method, type);
+		// Another source can answer differently each time
+		if (this.source instanceof AbstractFallbackCacheOperationSource) {
+			this.methods.merge(method, new CachedMethod[] { described },
+					(before, one) -> ObjectUtils.addObjectToArray(before, described));
+		}
+		return described;
+	}
+
+	private CachedMethod describe(Method method, @Nullable Class<?> type) {
+		Collection<CacheOperation> operations = this.source.getCacheOperations(method, type);
+		Collection<CacheOperation> all = (operations != null) ? operations : List.of();
+		return new CachedMethod(type, operations,
+				all.stream().anyMatch((operation) -> !(operation instanceof CacheableOperation))
+						&& ReactiveMethod.of(method).isPresent(),
+				all.stream()
+					.filter((operation) -> operation instanceof CachePutOperation
+							|| (operation instanceof CacheEvictOperation evict && !evict.isBeforeInvocation()))
+					.toList());
+	}
+
+	/**
+	 * A method of one class.
+	 *
+	 * @param type the class
+	 * @param operations its cache annotations
+	 * @param reactiveWrite whether it is reactive, and evicts or puts
+	 * @param pendingChanges the changes that Spring makes once it has returned
+	 */
+	record CachedMethod(@Nullable Class<?> type, @Nullable Collection<CacheOperation> operations, boolean reactiveWrite,
+			List<CacheOperation> pendingChanges) {
+	}
+
+}

@@ -1,0 +1,119 @@
+package io.macula.gossip.cache.direct;
+
+import java.util.function.BooleanSupplier;
+
+import io.macula.gossip.cache.marks.GuardedCache;
+import io.macula.gossip.cache.marks.GuardedStore;
+import io.macula.gossip.cache.marks.ValueOrigin;
+import io.macula.gossip.cache.store.CacheWrapper;
+import io.macula.gossip.cache.store.LocalChanges;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the calls of a {@link CacheWrapper}, and sends those that are changes. Code calls
+ * {@code put} both after a miss and after a change, so {@link Misses} tells them apart.
+ * Thread-safe.
+ */
+final class DirectCache extends GuardedCache {
+
+	private final Misses misses;
+
+	private final DirectEvictions evictions;
+
+	DirectCache(GuardedStore store, Misses misses, DirectEvictions evictions) {
+		super(store, store.memory().hasLoader());
+		this.misses = misses;
+		this.evictions = evictions;
+	}
+
+	@Override
+	protected void missed(Object key, ValueOrigin origin) {
+		// A store with a loader needs no put to fill it
+		if (!hasLoader()) {
+			this.misses.add(key, origin);
+		}
+	}
+
+	@Override
+	public void put(Object key, @Nullable Object value) {
+		Misses.Match match = this.misses.take(key);
+		Miss last = this.misses.last();
+		ValueOrigin annotated = JCachePuts.changeInProgress();
+		if (LocalChanges.isSendingSuppressed(getName(), key)) {
+			// The application's decorator passes on a put that its own view has judged
+			store().put(key, value, now());
+		}
+		else if (annotated != null) {
+			change(key, value, annotated);
+		}
+		else if (last != null && last.isContinuedBy(key, value)) {
+			store().put(key, value, last.origin());
+		}
+		else if (!this.evictions.sendsPuts(store())) {
+			// Its value may be the only copy, so only this thread's own miss counts
+			fill(key, value, (last != null && last.isUnfilled(key) && match != null) ? last.origin() : now(), last);
+		}
+		else if (match != null && match.fill()) {
+			fill(key, value, match.origin(), last);
+		}
+		else if (last != null && last.isUnfilled(key)) {
+			// A very slow load, or one whose miss another thread's change has taken
+			change(key, value, last.origin());
+		}
+		else {
+			changeUnlessPartOfAFill(key, value, (match != null) ? match.origin() : now(), last);
+		}
+	}
+
+	private ValueOrigin now() {
+		return ValueOrigin.ofThisThread(store().log().position());
+	}
+
+	private void fill(Object key, @Nullable Object value, ValueOrigin origin, @Nullable Miss last) {
+		store().put(key, value, origin);
+		if (last != null && last.isUnfilled(key)) {
+			last.fill(value).stream().filter(Miss.EarlyPut::outdated).forEach((put) -> store().drop(put.key()));
+		}
+	}
+
+	private void change(Object key, @Nullable Object value, ValueOrigin origin) {
+		this.misses.forgetLast();
+		store().replace(key, value, origin);
+		this.evictions.replaced(store(), key, origin, null);
+	}
+
+	private void changeUnlessPartOfAFill(Object key, @Nullable Object value, ValueOrigin origin, @Nullable Miss last) {
+		Miss.EarlyPut early = (last != null) ? last.expect(key, value, store().isOutdated(key, last.origin())) : null;
+		if (early == null) {
+			change(key, value, origin);
+			return;
+		}
+		store().replace(key, value, origin);
+		this.evictions.replaced(store(), key, origin, early.fill()::get);
+	}
+
+	@Override
+	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
+		Misses.Match match = this.misses.take(key);
+		Miss last = this.misses.last();
+		boolean own = last != null && last.isUnfilled(key);
+		if (last != null && own) {
+			last.fill(value);
+		}
+		return putIfAbsent(key, value,
+				(match != null && (own || this.evictions.sendsPuts(store()))) ? match.origin() : null);
+	}
+
+	@Override
+	protected boolean evict(@Nullable Object key, BooleanSupplier eviction) {
+		// A put after this thread's own eviction is not the fill of its earlier miss
+		Miss last = this.misses.last();
+		if (last != null && (key == null || last.isUnfilled(key))) {
+			this.misses.forget(last);
+		}
+		boolean result = super.evict(key, eviction);
+		this.evictions.evicted(store(), key);
+		return result;
+	}
+
+}

@@ -1,0 +1,201 @@
+package io.macula.gossip.cache.marks;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls that may be storing a value in one store. Those for one key form a
+ * {@link Fill}. If the key changes meanwhile, the fill is outdated: later readers do not
+ * take its value, and its last member removes that. Thread-safe.
+ */
+final class Fills {
+
+	private final Map<Object, Fill> fills = new ConcurrentHashMap<>();
+
+	private final AtomicLong lateStarts = new AtomicLong();
+
+	private final Marks marks;
+
+	Fills(Marks marks) {
+		this.marks = marks;
+	}
+
+	boolean isEmpty() {
+		return this.fills.isEmpty();
+	}
+
+	@Nullable Fill of(Object key) {
+		return this.fills.isEmpty() ? null : this.fills.get(key);
+	}
+
+	/**
+	 * Return how many calls were outdated before they stored anything. A reader that has
+	 * found no outdated fill can still get such a value, so it compares this number
+	 * before and after.
+	 */
+	long lateStarts() {
+		return this.lateStarts.get();
+	}
+
+	/**
+	 * Return whether this thread is in a loader, and so may hold one of the store's
+	 * locks.
+	 */
+	boolean includesCurrentThread() {
+		return this.fills.values().stream().anyMatch(Fill::includesCurrentThread);
+	}
+
+	/**
+	 * Join the fill of a key.
+	 * @param since a change after this position outdates the fill
+	 * @param member the thread that makes the call
+	 */
+	Fill join(Object key, long since, Thread member) {
+		while (true) {
+			Fill fill = this.fills.computeIfAbsent(key, (absent) -> new Fill(key, since));
+			if (fill.add(since, member)) {
+				return fill;
+			}
+		}
+	}
+
+	List<Fill> outdated() {
+		return this.fills.values().stream().filter(Fill::isOutdated).toList();
+	}
+
+	/**
+	 * Leave the removal of a key to its fill, because it would wait for the load.
+	 * @return {@code false} if there is none
+	 */
+	boolean handOver(Object key) {
+		Fill fill = of(key);
+		return fill != null && fill.outdate();
+	}
+
+	/**
+	 * The calls that may be storing a value for one key.
+	 */
+	final class Fill {
+
+		private final Object key;
+
+		private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
+		private final List<Thread> members = new ArrayList<>(2);
+
+		private volatile long since;
+
+		private volatile boolean outdated;
+
+		private volatile boolean overdue;
+
+		/** Changes whenever the last member has to check the fill again. */
+		private int version;
+
+		private boolean closed;
+
+		private Fill(Object key, long since) {
+			this.key = key;
+			this.since = since;
+		}
+
+		private synchronized boolean add(long since, Thread member) {
+			if (!this.closed) {
+				this.since = Math.min(this.since, since);
+				this.members.add(member);
+				this.version++;
+			}
+			return !this.closed;
+		}
+
+		private synchronized boolean outdate() {
+			this.outdated = true;
+			this.version++;
+			return !this.closed;
+		}
+
+		private synchronized boolean includesCurrentThread() {
+			return this.members.contains(Thread.currentThread());
+		}
+
+		/**
+		 * A member is about to store a value that is already outdated.
+		 */
+		void startLate() {
+			outdate();
+			Fills.this.lateStarts.incrementAndGet();
+		}
+
+		boolean isOutdated() {
+			return isOutdatedFor(Long.MAX_VALUE);
+		}
+
+		/**
+		 * Return whether a reader must not take this fill's value. It may take that of a
+		 * fill which began after it.
+		 * @param began the position at which the reader began
+		 */
+		boolean isOutdatedFor(long began) {
+			long since = this.since;
+			return this.outdated
+					|| (since < began && Fills.this.marks.changedSince(since, this.key, ValueOrigin.NO_THREAD));
+		}
+
+		void awaitEnd() {
+			this.ended.join();
+		}
+
+		/**
+		 * Wait for a limited time, unless this fill has missed a deadline before.
+		 * @return whether it has ended
+		 */
+		boolean awaitEnd(long deadline) throws InterruptedException {
+			try {
+				return this.ended.get(this.overdue ? 0 : deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+			}
+			catch (ExecutionException | TimeoutException ex) {
+				this.overdue = true;
+				return false;
+			}
+		}
+
+		/**
+		 * Leave this fill.
+		 * @param removal removes the key's entry, and does not throw
+		 */
+		void leave(Thread member, Runnable removal) {
+			for (int checked = -1;;) {
+				synchronized (this) {
+					if (this.members.size() > 1) {
+						this.members.remove(member);
+						return;
+					}
+					if (checked == this.version) {
+						this.closed = true;
+						// By identity, because the application may have changed its key
+						if (!Fills.this.fills.remove(this.key, this)) {
+							Fills.this.fills.values().remove(this);
+						}
+						break;
+					}
+					checked = this.version;
+				}
+				if (isOutdated()) {
+					removal.run();
+				}
+			}
+			this.ended.complete(true);
+		}
+
+	}
+
+}

@@ -1,0 +1,299 @@
+package io.macula.gossip.cache.marks;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+import io.macula.gossip.cache.store.CacheMemory;
+import io.macula.gossip.cache.store.CacheStore;
+import io.macula.gossip.cache.store.LocalChanges;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache;
+
+/**
+ * Changes a store, and marks each change first. A value is stored as part of its key's
+ * {@link Fills fill}, so it is not kept if the key has changed since its
+ * {@link ValueOrigin}. {@link GuardedCache} has the reads. Thread-safe.
+ */
+public final class GuardedStore {
+
+	private final Cache cache;
+
+	private final CacheMemory memory;
+
+	private final ChangeLog log;
+
+	private final StoreState state;
+
+	private final Marks marks;
+
+	private final Fills fills;
+
+	GuardedStore(Cache cache, ChangeLog log, StoreState state) {
+		this.cache = cache;
+		this.memory = CacheStore.memoryOf(cache);
+		this.log = log;
+		this.state = state;
+		this.marks = state.marks();
+		this.fills = state.fills();
+	}
+
+	/**
+	 * Return the cache, without a transaction-aware decorator.
+	 */
+	public Cache cache() {
+		return this.cache;
+	}
+
+	public CacheMemory memory() {
+		return this.memory;
+	}
+
+	/**
+	 * Return an object that is the same for all guards of this store, and lives as long.
+	 */
+	public Object identity() {
+		return this.marks;
+	}
+
+	public ChangeLog log() {
+		return this.log;
+	}
+
+	Marks marks() {
+		return this.marks;
+	}
+
+	Fills fills() {
+		return this.fills;
+	}
+
+	/**
+	 * Return whether a call through Spring is loading or storing a value.
+	 */
+	public boolean isFilling() {
+		return !this.fills.isEmpty();
+	}
+
+	public void setReadByAnnotation() {
+		this.state.readByAnnotation().set(true);
+	}
+
+	/**
+	 * Return whether a {@code @Cacheable} method has used this store.
+	 */
+	public boolean isReadByAnnotation() {
+		return this.state.readByAnnotation().get();
+	}
+
+	public boolean isOutdated(Object key, ValueOrigin origin) {
+		return this.marks.outdates(key, origin);
+	}
+
+	/**
+	 * Store a loaded value, unless it is outdated.
+	 */
+	public void fill(Object key, @Nullable Object value, ValueOrigin origin) {
+		Fills.Fill other = this.fills.of(key);
+		if (!isOutdated(key, origin) && (other == null || !other.isOutdated())) {
+			put(key, value, origin);
+		}
+	}
+
+	/**
+	 * Put a value, and remove it again if it is outdated. A writer or a listener gets it
+	 * either way.
+	 */
+	public void put(Object key, @Nullable Object value, ValueOrigin origin) {
+		put(key, value, this.log.position(), () -> isOutdated(key, origin));
+	}
+
+	/**
+	 * Put a changed value, which outdates the loads in progress.
+	 */
+	public void replace(Object key, @Nullable Object value, ValueOrigin origin) {
+		Change change = markAndTest(key, origin);
+		put(key, value, change.position(),
+				() -> change.outdated() || this.marks.changedSince(change.position(), key, ValueOrigin.NO_THREAD));
+	}
+
+	/**
+	 * Mark a change, and find out whether another one has come since it began.
+	 */
+	public Change markAndTest(Object key, ValueOrigin origin) {
+		synchronized (this.log) {
+			boolean outdated = isOutdated(key, origin);
+			return new Change(this.log.changed(this.marks, key), outdated);
+		}
+	}
+
+	private void put(Object key, @Nullable Object value, long position, BooleanSupplier outdated) {
+		Fills.Fill fill = this.fills.join(key, position, Thread.currentThread());
+		try {
+			// After joining, so that a change either shows here or finds the fill
+			if (outdated.getAsBoolean()) {
+				fill.startLate();
+			}
+			long pending = this.marks.pending(key);
+			write(key, () -> {
+				this.cache.put(key, value);
+				return true;
+			});
+			if (pending != 0) {
+				this.state.cleaned().add(key, pending);
+			}
+		}
+		finally {
+			leave(key, fill, Thread.currentThread());
+		}
+	}
+
+	/**
+	 * Mark an eviction, and make it as the application has asked.
+	 * @param key the key, or {@code null} for all
+	 */
+	public boolean evict(@Nullable Object key, BooleanSupplier eviction) {
+		if (!LocalChanges.isRemovalInProgress()) {
+			mark(key);
+		}
+		return write(key, eviction::getAsBoolean);
+	}
+
+	/**
+	 * Outdate the loads in progress, but keep the entry.
+	 * @param key the key, or {@code null} for all
+	 */
+	public void mark(@Nullable Object key) {
+		this.log.changed(this.marks, key);
+	}
+
+	<T> T write(@Nullable Object key, Supplier<T> change) {
+		return LocalChanges.runSentByCaller(this.cache.getName(), key,
+				this.memory.hasWriter() ? () -> this.state.clears().write(change, () -> drop(null)) : change);
+	}
+
+	/**
+	 * Mark a change and drop the entry from memory, without waiting for its load.
+	 * @param key the key, or {@code null} for all
+	 * @return {@code false} if the store cannot be cleared without waiting
+	 */
+	public boolean drop(@Nullable Object key) {
+		mark(key);
+		if (this.memory.hasWriter() || (key == null && this.fills.isEmpty())) {
+			clear();
+			return true;
+		}
+		Stream<Object> stored = (key != null) ? Stream.of(key) : keys();
+		if (stored == null) {
+			return false;
+		}
+		stored.toList().forEach(this::removeUnlessFilling);
+		return true;
+	}
+
+	/**
+	 * Return the keys, or {@code null} if the store cannot list them.
+	 */
+	public @Nullable Stream<Object> keys() {
+		// First, because a future can complete in between
+		List<Object> loading = List.copyOf(this.state.futures().keySet());
+		Iterable<?> stored = this.memory.keys();
+		return (stored != null) ? Stream.concat(loading.stream(), StreamSupport.stream(stored.spliterator(), false))
+				: null;
+	}
+
+	/**
+	 * List a key until the future that is its entry completes.
+	 */
+	void listUntilComplete(Object key, CompletableFuture<?> entry) {
+		this.state.futures().put(key, entry);
+		entry.whenComplete((value, failure) -> this.state.futures().remove(key, entry));
+	}
+
+	/**
+	 * Return the position of a key's change if its old entry may still be in the store,
+	 * or else 0.
+	 */
+	long pending(Object key) {
+		long change = this.marks.pending(key);
+		return (change == 0 || this.state.cleaned().includes(key, change)) ? 0 : change;
+	}
+
+	/**
+	 * Make a queued removal ahead of its turn.
+	 */
+	void clean(Object key, long change) {
+		if (change == 0) {
+			return;
+		}
+		this.state.cleaned().clean(key, change, () -> !this.fills.includesCurrentThread(), () -> {
+			remove(key);
+			return true;
+		});
+	}
+
+	/**
+	 * Make a queued removal in its turn.
+	 * @param change the position of the change
+	 */
+	public void removeQueued(Object key, long change) {
+		this.state.cleaned().clean(key, change, () -> true, () -> removeUnlessFilling(key));
+	}
+
+	/**
+	 * The queued removals up to a position have been made.
+	 */
+	public void removedUpTo(long position) {
+		this.marks.removedUpTo(position);
+		this.state.cleaned().forgetUpTo(position);
+	}
+
+	private boolean removeUnlessFilling(Object key) {
+		boolean removes = !this.fills.handOver(key);
+		if (removes) {
+			remove(key);
+		}
+		return removes;
+	}
+
+	void remove(Object key) {
+		if (this.memory.hasWriter()) {
+			clear();
+		}
+		else {
+			LocalChanges.runWithoutSending(() -> this.memory.remove(key));
+		}
+	}
+
+	/**
+	 * Clear the memory for a change that has been marked.
+	 */
+	public void clear() {
+		this.state.clears().clear(() -> LocalChanges.runWithoutSending(this.memory::clear));
+	}
+
+	void leave(Object key, Fills.Fill fill, Thread member) {
+		fill.leave(member, () -> {
+			try {
+				remove(key);
+			}
+			catch (RuntimeException | Error ex) {
+				this.log.removalFailed(this.cache, ex);
+			}
+		});
+	}
+
+	/**
+	 * A change that has been marked.
+	 *
+	 * @param position its position
+	 * @param outdated whether its key had changed since it began
+	 */
+	public record Change(long position, boolean outdated) {
+	}
+
+}

@@ -1,0 +1,131 @@
+package io.macula.gossip.cache.marks;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One attempt at a read that may load its entry under the store's lock. A plain hit takes
+ * no part in a {@link Fills fill}. Callers that wait for a load join its fill, so they
+ * share its value even if that is not kept. Otherwise frequent evictions would make them
+ * load one after another. Its methods are called in sequence, but on any thread.
+ */
+final class Load {
+
+	private final GuardedStore store;
+
+	private final Object key;
+
+	private final @Nullable ValueOrigin transaction;
+
+	private final Thread caller = Thread.currentThread();
+
+	private final long began;
+
+	private final long lateStarts;
+
+	private Fills.@Nullable Fill fill;
+
+	private boolean cleaned;
+
+	private boolean loaded;
+
+	Load(GuardedStore store, Object key, @Nullable ValueOrigin transaction) {
+		store.log().lease().check();
+		this.store = store;
+		this.key = key;
+		this.transaction = transaction;
+		this.began = store.log().position();
+		this.lateStarts = store.fills().lateStarts();
+	}
+
+	/**
+	 * Do what {@link #prepare()} does, unless that would have to wait.
+	 */
+	boolean joinIfReady() {
+		// First, because a removal that leaves the queue can pass to a fill
+		long change = pending();
+		Fills.Fill other = this.store.fills().of(this.key);
+		boolean ready = change == 0 && (other == null || !other.isOutdatedFor(this.began));
+		if (ready && other != null) {
+			join();
+		}
+		return ready;
+	}
+
+	/**
+	 * Wait until the store has no outdated value, and is not about to get one. The
+	 * store's lock would make this read wait as long.
+	 * @return {@code false} if this thread cannot wait, because the outdated fill may
+	 * need a lock that it holds
+	 */
+	boolean prepare() {
+		while (!joinIfReady()) {
+			Fills.Fill other = this.store.fills().of(this.key);
+			if (other != null && other.isOutdatedFor(this.began)) {
+				if (this.store.fills().includesCurrentThread()) {
+					return false;
+				}
+				other.awaitEnd();
+			}
+			else {
+				this.store.clean(this.key, pending());
+				this.cleaned = true;
+			}
+		}
+		return true;
+	}
+
+	/**
+	 * One removal is enough for this read, however many changes follow.
+	 */
+	private long pending() {
+		return this.cleaned ? 0 : this.store.pending(this.key);
+	}
+
+	private Fills.Fill join() {
+		Fills.Fill fill = this.fill;
+		if (fill == null) {
+			fill = this.store.fills().join(this.key, this.store.log().position(), this.caller);
+			this.fill = fill;
+		}
+		return fill;
+	}
+
+	/**
+	 * The loader is about to be called.
+	 */
+	void begin() {
+		this.loaded = true;
+		beginUnseen();
+	}
+
+	/**
+	 * The store may call its own loader, which nothing shows.
+	 */
+	void beginUnseen() {
+		Fills.Fill fill = join();
+		if (this.store.marks().outdates(this.key, this.transaction)) {
+			// It would otherwise repeat itself for its own value
+			this.loaded = true;
+			fill.startLate();
+		}
+	}
+
+	boolean hasLoaded() {
+		return this.loaded;
+	}
+
+	/**
+	 * Return whether the result may be returned. If not, the read has to be repeated.
+	 */
+	boolean isValid() {
+		return this.loaded || this.store.fills().lateStarts() == this.lateStarts;
+	}
+
+	void end() {
+		Fills.Fill fill = this.fill;
+		if (fill != null) {
+			this.store.leave(this.key, fill, this.caller);
+		}
+	}
+
+}

@@ -1,0 +1,153 @@
+package io.macula.gossip.cache.marks;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.macula.gossip.cache.key.KeyPattern;
+import io.macula.gossip.cache.key.KeySearch;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The positions of one store's latest changes, by key. A change that has been forgotten
+ * counts as a clear. Marks are added under the lock of the {@link ChangeLog}, and read
+ * without a lock.
+ */
+final class Marks {
+
+	private volatile Generation current = new Generation();
+
+	private volatile Generation previous = new Generation();
+
+	private volatile Mark cleared = Mark.NONE;
+
+	private volatile long forgotten;
+
+	private volatile long last;
+
+	/** The last change whose removal was queued. */
+	private volatile long queued;
+
+	/** The queued removals up to this position have been made. */
+	private final AtomicLong removed = new AtomicLong();
+
+	Marks(long forgotten) {
+		this.forgotten = forgotten;
+		this.last = forgotten;
+	}
+
+	/**
+	 * Mark a change.
+	 * @param key the key, or {@code null} for all
+	 * @param thread the id of the thread that makes it
+	 */
+	void add(@Nullable Object key, long position, long thread) {
+		this.last = position;
+		if (key == null) {
+			this.cleared = this.cleared.then(position, thread);
+		}
+		else {
+			this.current.last = position;
+			this.current.keys.compute(key,
+					(same, before) -> Objects.requireNonNullElse(before, Mark.NONE).then(position, thread));
+		}
+	}
+
+	/**
+	 * Mark a change whose removal is queued.
+	 * @param key the key, or {@code null} for all
+	 */
+	void queued(@Nullable KeyPattern key, long position) {
+		if (this.queued <= this.removed.get()) {
+			// The local changes in between have made their own removals
+			removedUpTo(position - 1);
+		}
+		if (key == null || key.isComplete()) {
+			add((key != null) ? key.toKey() : null, position, ValueOrigin.NO_THREAD);
+		}
+		else {
+			this.last = position;
+			this.current.last = position;
+			this.current.search.add(key, position);
+		}
+		this.queued = position;
+	}
+
+	void removedUpTo(long position) {
+		this.removed.accumulateAndGet(position, Math::max);
+	}
+
+	void forgetOldest() {
+		if (this.previous.last != 0 || this.current.last != 0) {
+			this.forgotten = Math.max(this.forgotten, this.previous.last);
+			this.previous = this.current;
+			this.current = new Generation();
+		}
+	}
+
+	/**
+	 * Return the position of a key's change whose removal may still be queued, or else 0.
+	 */
+	long pending(Object key) {
+		long removed = this.removed.get();
+		long latest = (this.queued > removed) ? latest(key, ValueOrigin.NO_THREAD) : 0;
+		return (latest > removed) ? latest : 0;
+	}
+
+	boolean outdates(Object key, @Nullable ValueOrigin origin) {
+		return origin != null
+				&& (changedSince(origin.position(), key, origin.thread()) || outdates(key, origin.transaction()));
+	}
+
+	/**
+	 * Return whether a key has changed after a position.
+	 * @param thread the id of a thread whose changes do not count
+	 */
+	boolean changedSince(long position, Object key, long thread) {
+		return this.last > position && latest(key, thread) > position;
+	}
+
+	private long latest(Object key, long thread) {
+		// In the opposite order of the writes in forgetOldest
+		long latest = Math.max(this.current.latest(key, thread), this.previous.latest(key, thread));
+		return Math.max(latest, Math.max(this.forgotten, this.cleared.seenBy(thread)));
+	}
+
+	/**
+	 * The latest change of a key.
+	 *
+	 * @param position its position
+	 * @param thread the id of the thread that made it
+	 * @param ofOthers the position of the latest change that this thread did not make
+	 */
+	private record Mark(long position, long thread, long ofOthers) {
+
+		static final Mark NONE = new Mark(0, ValueOrigin.NO_THREAD, 0);
+
+		Mark then(long position, long thread) {
+			return new Mark(position, thread, seenBy(thread));
+		}
+
+		long seenBy(long thread) {
+			return (thread != ValueOrigin.NO_THREAD && thread == this.thread) ? this.ofOthers : this.position;
+		}
+
+	}
+
+	private static final class Generation {
+
+		private final Map<Object, Mark> keys = new ConcurrentHashMap<>();
+
+		/** The received keys that cannot be rebuilt here. */
+		private final KeySearch search = new KeySearch();
+
+		private long last;
+
+		long latest(Object key, long thread) {
+			return Math.max(this.keys.getOrDefault(key, Mark.NONE).seenBy(thread), this.search.latest(key));
+		}
+
+	}
+
+}

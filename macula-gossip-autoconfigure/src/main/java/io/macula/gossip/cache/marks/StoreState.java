@@ -1,0 +1,27 @@
+package io.macula.gossip.cache.marks;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * What all {@link GuardedStore} objects of one store share. It does not keep the store
+ * alive.
+ *
+ * @param marks the latest changes
+ * @param fills the calls that may be storing a value
+ * @param futures the keys whose entry is an incomplete future, which Caffeine does not
+ * list
+ * @param cleaned the keys whose queued removal has been made ahead of the others
+ * @param clears the clears of a store that has a writer
+ * @param readByAnnotation whether a {@code @Cacheable} method has used it
+ */
+record StoreState(Marks marks, Fills fills, Map<Object, Object> futures, CleanedKeys cleaned, WriteThroughClears clears,
+		AtomicBoolean readByAnnotation) {
+
+	StoreState(Marks marks) {
+		this(marks, new Fills(marks), new ConcurrentHashMap<>(), new CleanedKeys(), new WriteThroughClears(),
+				new AtomicBoolean());
+	}
+
+}

@@ -1,0 +1,267 @@
+package io.macula.gossip.contract.cache;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import javax.cache.annotation.CacheResult;
+
+import io.macula.gossip.cache.ClusterCaches;
+import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.testing.TestTransactions;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.CommandLineRunner;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.context.ApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that a direct {@code put} evicts on the other instances if it is a change to a
+ * cache that can reload, and never if it fills a miss or the application is starting.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class DirectPutContractTests {
+
+	private static final String THEIRS = "the receiver's value";
+
+	private final Cluster cluster = Cluster.onLoopback();
+
+	private final Versions versions = new Versions();
+
+	private VersionedInstance sender;
+
+	private VersionedInstance receiver;
+
+	@BeforeAll
+	void start() {
+		this.sender = new VersionedInstance(this.cluster, this.versions);
+		this.receiver = new VersionedInstance(this.cluster, this.versions);
+	}
+
+	@AfterAll
+	void stop() {
+		this.cluster.close();
+		this.versions.close();
+	}
+
+	Stream<Subject> stores() {
+		return VersionedInstance.SUBJECTS.stream().filter(Read.GET_THEN_PUT::supports);
+	}
+
+	Stream<Arguments> changes() {
+		return stores().flatMap((subject) -> Stream.of(Change.values()).map((change) -> Arguments.of(subject, change)));
+	}
+
+	Stream<Arguments> fills() {
+		return stores().flatMap((subject) -> Stream.of(Fill.values()).map((fill) -> Arguments.of(subject, fill)));
+	}
+
+	@ParameterizedTest
+	@MethodSource("changes")
+	void changeShouldEvictOnTheOtherInstance(Subject subject, Change change) {
+		String key = cachedByReceiver(subject);
+		onNewThread(() -> change.put(this.sender.cache(subject), key));
+		this.sender.flush();
+		assertThat(this.receiver.cache(subject).get(key, String.class)).as("the receiver's entry").isNull();
+		if (change != Change.IN_A_TRANSACTION) {
+			assertThat(this.sender.cache(subject).get(key, String.class)).as("the sender's entry").isEqualTo("new");
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource("fills")
+	void fillShouldStayLocal(Subject subject, Fill fill) {
+		String key = cachedByReceiver(subject);
+		String alias = cachedByReceiver(subject);
+		Cache cache = this.sender.cache(subject);
+		String row = "row of " + key;
+		onNewThread(() -> {
+			assertThat(cache.get(key)).isNull();
+			fill.put(cache, key, alias, row);
+		});
+		this.sender.flush();
+		assertThat(List.of(key, alias)).as("the receiver's entries")
+			.map((each) -> this.receiver.cache(subject).get(each, String.class))
+			.containsOnly(THEIRS);
+		assertThat(cache.get(key, String.class)).as("the sender's entry").isEqualTo(row);
+	}
+
+	@ParameterizedTest
+	@MethodSource("stores")
+	void putShouldBeKeptAfterAnUnrelatedMiss(Subject subject) {
+		String missed = UUID.randomUUID().toString();
+		String key = UUID.randomUUID().toString();
+		Cache cache = this.sender.cache(subject);
+		onNewThread(() -> {
+			assertThat(cache.get(missed)).isNull();
+			this.receiver.caches().evict(cache.getName(), missed);
+			this.receiver.caches().evict(cache.getName(), key);
+			this.receiver.flush();
+			cache.put(key, "new");
+		});
+		this.sender.flush();
+		assertThat(cache.get(key, String.class)).isEqualTo("new");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "*, prices, true, true", "*, rates, true, true", "*, failed-logins, true, false",
+			"*, only-evicted, true, false", "failed-logins, failed-logins, true, true",
+			"prices, prices, false, false" })
+	void changeShouldBeSentOnlyForACacheThatCanReload(String names, String name, boolean direct, boolean sent) {
+		try (Cluster own = Cluster.onLoopback()) {
+			String[] properties = { "macula.gossip.cache.names=" + names,
+					"macula.gossip.cache.direct-evictions=" + (direct ? "" : "false") };
+			ApplicationContext first = own.start(Shop.class, properties);
+			ApplicationContext second = own.start(Shop.class, properties);
+			List.of(first, second).forEach((context) -> cache(context, name).get("a", () -> 1));
+			cache(first, name).put("a", cache(first, name).get("a", Integer.class) + 1);
+			assertThat(first.getBean(ClusterCaches.class).flush().join()).isEmpty();
+			assertThat(cache(second, name).get("a", Integer.class)).as("the receiver's entry")
+				.isEqualTo(sent ? null : 1);
+			assertThat(cache(first, name).get("a", Integer.class)).as("the sender's entry").isEqualTo(2);
+		}
+	}
+
+	@Test
+	void putShouldBeSentOnlyAfterTheRunnersHaveEnded() {
+		try (Cluster own = Cluster.onLoopback()) {
+			String names = "macula.gossip.cache.names=prices";
+			Cache running = cache(own.start(Shop.class, names), "prices");
+			List<String> keys = List.of("bean", "runner", "runner's thread", "last runner");
+			keys.forEach((key) -> running.get(key, () -> THEIRS));
+			ApplicationContext starting = own.start(Shop.class, (context) -> {
+				Consumer<String> warmUp = (key) -> cache(context, "prices").put(key, "warm " + key);
+				context.registerBean(SmartInitializingSingleton.class, () -> () -> warmUp.accept("bean"));
+				context.registerBean(ApplicationRunner.class, () -> (arguments) -> {
+					own.awaitLinks();
+					warmUp.accept("runner");
+					onNewThread(() -> warmUp.accept("runner's thread"));
+				});
+				context.registerBean(CommandLineRunner.class, () -> (arguments) -> {
+					own.awaitLinks();
+					warmUp.accept("last runner");
+				});
+			}, names);
+			ClusterCaches caches = starting.getBean(ClusterCaches.class);
+			assertThat(caches.flush().join()).isEmpty();
+			assertThat(keys).as("the running instance's entries")
+				.map((key) -> running.get(key, String.class))
+				.containsOnly(THEIRS);
+			cache(starting, "prices").put("runner", "new");
+			assertThat(caches.flush().join()).isEmpty();
+			assertThat(running.get("runner", String.class)).as("the entry that changed after the start").isNull();
+		}
+	}
+
+	private String cachedByReceiver(Subject subject) {
+		String key = UUID.randomUUID().toString();
+		this.receiver.cache(subject).get(key, () -> THEIRS);
+		return key;
+	}
+
+	private static Cache cache(ApplicationContext context, String name) {
+		return context.getBean(CacheManager.class).getCache(name);
+	}
+
+	/**
+	 * Run a request on a thread that has had no miss yet.
+	 */
+	private static void onNewThread(Runnable request) {
+		assertThat(CompletableFuture.runAsync(request, Load.NEW_THREAD)).succeedsWithin(VersionedInstance.TIMEOUT);
+	}
+
+	enum Change {
+
+		OF_AN_ABSENT_ENTRY, AFTER_A_HIT, AFTER_A_FILL, AFTER_A_MISS_OF_ANOTHER_KEY, AFTER_A_FILL_OF_ANOTHER_KEY,
+		IN_A_TRANSACTION;
+
+		void put(Cache cache, String key) {
+			Runnable put = () -> cache.put(key, "new");
+			switch (this) {
+				case AFTER_A_HIT -> {
+					cache.get(key, () -> "old");
+					assertThat(cache.get(key)).isNotNull();
+				}
+				case AFTER_A_FILL -> fill(cache, key);
+				case AFTER_A_MISS_OF_ANOTHER_KEY -> assertThat(cache.get("not " + key)).isNull();
+				case AFTER_A_FILL_OF_ANOTHER_KEY -> fill(cache, "not " + key);
+				default -> {
+				}
+			}
+			if (this == IN_A_TRANSACTION) {
+				TestTransactions.commit(put);
+			}
+			else {
+				put.run();
+			}
+		}
+
+		private static void fill(Cache cache, String key) {
+			assertThat(cache.get(key)).isNull();
+			cache.put(key, "old");
+		}
+
+	}
+
+	enum Fill {
+
+		ON_THE_SAME_THREAD, ON_ANOTHER_THREAD, IN_A_TRANSACTION, AFTER_A_SECOND_MISS, MISSED_KEY_THEN_ALIAS,
+		ALIAS_THEN_MISSED_KEY;
+
+		void put(Cache cache, String key, String alias, String row) {
+			Runnable put = switch (this) {
+				case ON_THE_SAME_THREAD -> () -> cache.put(key, row);
+				case ON_ANOTHER_THREAD -> () -> onNewThread(() -> cache.put(key, row));
+				case IN_A_TRANSACTION -> () -> TestTransactions.commit(() -> cache.put(key, row));
+				case AFTER_A_SECOND_MISS -> () -> {
+					assertThat(cache.get(alias)).isNull();
+					cache.put(key, row);
+					cache.put(alias, "another row");
+				};
+				case MISSED_KEY_THEN_ALIAS -> () -> List.of(key, alias).forEach((each) -> cache.put(each, row));
+				case ALIAS_THEN_MISSED_KEY -> () -> List.of(alias, key).forEach((each) -> cache.put(each, row));
+			};
+			put.run();
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	@EnableCaching
+	public static class Shop {
+
+		@Cacheable("prices")
+		public int price(String sku) {
+			return 1;
+		}
+
+		@CacheResult(cacheName = "rates")
+		public int rate(String currency) {
+			return 1;
+		}
+
+		@CacheEvict("only-evicted")
+		public void reset(String login) {
+		}
+
+	}
+
+}
