@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -220,7 +221,8 @@ class ElixirConversionTests {
 		/**
 		 * Jackson reads a map's key with this method.
 		 */
-		public static Cell valueOf(String key) {
+		@JsonCreator
+		static Cell valueOf(String key) {
 			String[] parts = key.split(",");
 			return new Cell(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]));
 		}

@@ -55,6 +55,7 @@ public record KeyPattern(String kind, String text, @Nullable Object value, List<
 
 	static final int MAX_DEPTH = 8;
 
+	/** Tells the user which keys work. */
 	public static final String ADVICE = NativeDetector.inNativeImage()
 			? "In a native image, a record or Kotlin data class in a key needs a hint: name it in @RegisterReflectionForBinding. Otherwise use strings, numbers, UUIDs, dates or enums as keys."
 			: "Use strings, numbers, UUIDs, dates or enums as keys, or records or Kotlin data classes of these that do not override equals.";

@@ -28,7 +28,7 @@ final class Cache2kMemory extends CacheMemory {
 	/**
 	 * The API of cache2k does not show a writer. Its {@code HeapCache} never has one.
 	 */
-	public static boolean hasWriter(Object store) {
+	static boolean hasWriter(Object store) {
 		Field writer = ReflectionUtils.findField(store.getClass(), "writer");
 		return (writer != null && writer.trySetAccessible()) ? ReflectionUtils.getField(writer, store) != null
 				: !store.getClass().getName().endsWith("HeapCache");
@@ -44,7 +44,7 @@ final class Cache2kMemory extends CacheMemory {
 		return hasLoader(this.store);
 	}
 
-	public static boolean hasLoader(org.cache2k.Cache<?, ?> store) {
+	static boolean hasLoader(org.cache2k.Cache<?, ?> store) {
 		return CacheInfo.of(store).isLoaderPresent();
 	}
 
