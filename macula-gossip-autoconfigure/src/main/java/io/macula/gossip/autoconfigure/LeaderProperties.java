@@ -1,5 +1,7 @@
 package io.macula.gossip.autoconfigure;
 
+import java.time.Duration;
+
 /**
  * Configuration properties for the leader of an application's instances.
  */
@@ -21,6 +23,13 @@ public class LeaderProperties {
 	 * Number of candidates, including the leader, that must support it.
 	 */
 	private int minimumNodes = 1;
+
+	/**
+	 * Time for which an instance does not lead after most of the candidates have gone
+	 * silent, because it may be the one that is cut off. Increase it to outlast longer
+	 * partitions. Reduce it to resume jobs sooner after most hosts have failed.
+	 */
+	private Duration minorityWait = Duration.ofMinutes(5);
 
 	/**
 	 * Role in the leadership events that are published for Spring Integration.
@@ -49,6 +58,14 @@ public class LeaderProperties {
 
 	public void setMinimumNodes(int minimumNodes) {
 		this.minimumNodes = minimumNodes;
+	}
+
+	public Duration getMinorityWait() {
+		return this.minorityWait;
+	}
+
+	public void setMinorityWait(Duration minorityWait) {
+		this.minorityWait = minorityWait;
 	}
 
 	public String getRole() {

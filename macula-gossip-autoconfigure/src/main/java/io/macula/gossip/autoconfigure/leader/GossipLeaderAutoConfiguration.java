@@ -82,11 +82,20 @@ public final class GossipLeaderAutoConfiguration {
 						minimum + " is not a number of instances.", "Use 1 or more; this instance counts too.");
 			}
 			return new GossipLeadership(cluster,
-					new ElectionSettings(properties.getLeader().isCandidate(), minimum,
+					new ElectionSettings(properties.getLeader().isCandidate(), minimum, minorityWait(properties),
 							properties.getInterval().multipliedBy(2), PauseLimit.of(properties),
 							minPause(properties.getInterval())),
 					applicationName(context.getEnvironment()),
 					new LeadershipPublisher(ContextTree.synchronousPublisherOf(context)));
+		}
+
+		private static Duration minorityWait(GossipProperties properties) {
+			Duration wait = properties.getLeader().getMinorityWait();
+			if (wait.isNegative() || wait.compareTo(Duration.ofDays(365)) > 0) {
+				throw new GossipConfigurationException("leader.minority-wait", wait + " is out of range.",
+						"Use a duration from 0s to 365d.");
+			}
+			return wait;
 		}
 
 		/**

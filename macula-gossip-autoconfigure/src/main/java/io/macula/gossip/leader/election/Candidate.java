@@ -45,6 +45,8 @@ final class Candidate {
 
 	private final CutOffCheck cutOffCheck;
 
+	private final MinorityWait minorityWait;
+
 	private final FullerCandidates fullerCandidates;
 
 	private final ElectionLog log;
@@ -88,6 +90,7 @@ final class Candidate {
 		this.wallClock = wallClock;
 		this.lostLeaders = new LostLeaders(logger);
 		this.cutOffCheck = new CutOffCheck(settings, logger);
+		this.minorityWait = new MinorityWait(settings.minorityWait(), logger, wallClock);
 		this.fullerCandidates = new FullerCandidates(this.jobs, logger);
 		this.log = new ElectionLog(logger);
 		this.pauseCheck = new PauseCheck(settings.minPause());
@@ -116,7 +119,9 @@ final class Candidate {
 	}
 
 	List<String> warnings() {
-		return Stream.of(this.warnings.current(), this.missedRunTracker.current(), this.cutOffCheck.warnings())
+		return Stream
+			.of(this.warnings.current(), this.missedRunTracker.current(), this.minorityWait.warnings(),
+					this.cutOffCheck.warnings())
 			.flatMap(List::stream)
 			.toList();
 	}
@@ -130,7 +135,6 @@ final class Candidate {
 		Election election = (view != null) ? elect(view, active, now) : null;
 		this.election = election;
 		if (view != null && election != null) {
-			this.cutOffCheck.step(election, view.cluster(), now);
 			// The others must not rely on an instance that is about to leave
 			boolean leaving = (!active || view.closing()) && !election.claim().hasTicket();
 			reportIf(this.jobs.setHoldingCalls(this.cutOffCheck.isHoldingCalls() && !leaving));
@@ -226,7 +230,10 @@ final class Candidate {
 		election.history().linksChange(peers, view.cluster()::hasLeft);
 		this.fullerCandidates.check(election, now);
 		election.setStopping(!active || view.closing());
-		election.step(peers, active && view.ready(), view.connecting(), view.joining(), now);
+		election.follow(peers, now);
+		this.cutOffCheck.step(election, view.cluster(), now);
+		boolean minority = this.minorityWait.step(this.cutOffCheck, election, now);
+		election.step(active && view.ready(), minority, view.connecting(), view.joining(), now);
 		return election;
 	}
 

@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param leading whether it is the leader, or is still stepping down
  * @param vote its vote
  * @param jobs its jobs, as they concern the receiver
+ * @param waiting whether it has no ticket because it may be cut off
  */
-record Claim(long version, long ticket, boolean isolated, boolean leading, Vote vote, JobReport jobs) {
+record Claim(long version, long ticket, boolean isolated, boolean leading, Vote vote, JobReport jobs, boolean waiting) {
 
 	/** The order of the queue. */
 	static final Comparator<Map.Entry<NodeName, Claim>> RANK = Comparator.<Map.Entry<NodeName, Claim>, Boolean>comparing(
@@ -41,11 +42,15 @@ record Claim(long version, long ticket, boolean isolated, boolean leading, Vote 
 	 * Return the next version of this claim.
 	 */
 	Claim next(long ticket, boolean isolated, boolean leading, Vote vote) {
-		return new Claim(this.version + 1, ticket, isolated, leading, vote, this.jobs);
+		return new Claim(this.version + 1, ticket, isolated, leading, vote, this.jobs, this.waiting);
 	}
 
 	Claim with(JobReport jobs) {
-		return new Claim(this.version, this.ticket, this.isolated, this.leading, this.vote, jobs);
+		return new Claim(this.version, this.ticket, this.isolated, this.leading, this.vote, jobs, this.waiting);
+	}
+
+	Claim withWaiting(boolean waiting) {
+		return new Claim(this.version, this.ticket, this.isolated, this.leading, this.vote, this.jobs, waiting);
 	}
 
 	/**
@@ -57,7 +62,7 @@ record Claim(long version, long ticket, boolean isolated, boolean leading, Vote 
 
 	Term toTerm() {
 		return TupleTerm.of(TAG, IntegerTerm.of(this.version), IntegerTerm.of(this.ticket), Term.of(this.isolated),
-				Term.of(this.leading), this.vote.toTerm(), this.jobs.toTerm());
+				Term.of(this.leading), this.vote.toTerm(), this.jobs.toTerm(), Term.of(this.waiting));
 	}
 
 	static @Nullable Claim read(@Nullable Term term) {
@@ -67,9 +72,11 @@ record Claim(long version, long ticket, boolean isolated, boolean leading, Vote 
 				&& ticket.longValue() < Long.MAX_VALUE) {
 			Vote vote = Vote.read(tuple.get(5));
 			JobReport jobs = JobReport.read(tuple.get(6));
+			// The baseline sends seven elements
+			boolean waiting = tuple.size() > 7 && AtomTerm.TRUE.equals(tuple.get(7));
 			if (vote != null && jobs != null) {
 				return new Claim(version.longValue(), ticket.longValue(), AtomTerm.TRUE.equals(tuple.get(3)),
-						AtomTerm.TRUE.equals(tuple.get(4)), vote, jobs);
+						AtomTerm.TRUE.equals(tuple.get(4)), vote, jobs, waiting);
 			}
 		}
 		return null;

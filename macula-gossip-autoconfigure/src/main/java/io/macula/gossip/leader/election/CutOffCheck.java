@@ -36,6 +36,10 @@ final class CutOffCheck {
 
 	private @Nullable Round round;
 
+	private boolean cutOff;
+
+	private boolean newLosses;
+
 	/** When this instance last reached fewer than half, during these losses. */
 	private @Nullable Long cutOffAt;
 
@@ -81,6 +85,7 @@ final class CutOffCheck {
 		Set<NodeName> current = election.candidates();
 		List<NodeName> gone = this.candidates.stream().filter((node) -> !current.contains(node)).toList();
 		List<NodeName> silent = gone.stream().filter((node) -> cluster.isGone(node) && !cluster.hasLeft(node)).toList();
+		this.newLosses = !silent.isEmpty() && !this.cutOff;
 		if (!silent.isEmpty()) {
 			this.round = null;
 			if (this.before.isEmpty()) {
@@ -89,14 +94,36 @@ final class CutOffCheck {
 		}
 		gone.stream().filter((node) -> !silent.contains(node)).forEach(this.before::remove);
 		this.candidates = current;
+		this.cutOff = isCutOff(election);
 		check(election, now);
 	}
 
+	/**
+	 * Return whether this instance reaches fewer than half of the candidates that it had.
+	 * Those that have stopped, or whose link has closed, no longer count.
+	 */
+	boolean isCutOff(Election election) {
+		return 2 * election.reach() < this.before.size() + 1;
+	}
+
+	/**
+	 * Return whether the last step has found a silent candidate, while this instance had
+	 * reached half until then.
+	 */
+	boolean hasNewLosses() {
+		return this.newLosses;
+	}
+
+	String describe(Election election) {
+		return "This instance reaches only %d of the %d candidates that it had, so it may be cut off."
+			.formatted(election.reach(), this.before.size() + 1);
+	}
+
 	private void check(Election election, long now) {
-		if (2 * election.reach() < this.before.size() + 1) {
+		if (isCutOff(election)) {
 			this.cutOffAt = now;
 			this.round = null;
-			warn(election.reach());
+			warn(election);
 			return;
 		}
 		this.warnings = List.of();
@@ -118,10 +145,11 @@ final class CutOffCheck {
 		}
 	}
 
-	private void warn(long reach) {
+	private void warn(Election election) {
 		if (this.asked > this.answered) {
-			String warning = "This instance reaches only %d of the %d candidates that it had, so it may be cut off. It holds its @LeaderOnly calls for the silent nodes until it reaches half again. Check the network, or start the missing instances."
-				.formatted(reach, this.before.size() + 1);
+			String warning = describe(election)
+					+ " It holds its @LeaderOnly calls for the silent nodes until it reaches half again. Check the network, or start the missing instances.";
+
 			if (this.warnings.isEmpty()) {
 				this.logger.warn(warning);
 			}

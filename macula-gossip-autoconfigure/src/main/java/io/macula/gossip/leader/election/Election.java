@@ -87,6 +87,8 @@ final class Election {
 
 	private long steppedAt;
 
+	private boolean hasQueued;
+
 	private boolean leader;
 
 	private boolean stopping;
@@ -97,7 +99,8 @@ final class Election {
 		this.environment = environment;
 		this.otherLeaders = new OtherLeaders(self, this.peers);
 		this.jobs = new JobExchange(this.peers, jobs);
-		this.claim = new Claim(1, 0, false, false, new Vote(null, false, 1, false, environment), JobReport.EMPTY);
+		this.claim = new Claim(1, 0, false, false, new Vote(null, false, 1, false, environment), JobReport.EMPTY,
+				false);
 		this.settings = settings;
 		this.calls = new CallQueue(self, this.peers, now);
 		this.listeningSince = now;
@@ -212,21 +215,30 @@ final class Election {
 	}
 
 	/**
-	 * Take the current state of the cluster, and decide.
+	 * Take the current links. A {@link #step} must follow.
 	 * @param links the other connected instances, each with a value that identifies its
 	 * link
-	 * @param ready whether this node accepts traffic
-	 * @param connecting whether nodes are discovered but not connected
-	 * @param joining whether this node has yet to find the cluster
 	 * @param now the time now, in nanoseconds
 	 */
-	void step(Map<NodeName, ?> links, boolean ready, boolean connecting, boolean joining, long now) {
+	void follow(Map<NodeName, ?> links, long now) {
 		if (wasPaused(now)) {
 			listenAgain(now);
 		}
 		this.steppedAt = now;
 		this.challenged = false;
 		this.peers.follow(links, this::require);
+	}
+
+	/**
+	 * Decide.
+	 * @param accepting whether this node accepts traffic
+	 * @param minority whether it must not lead, because it may be cut off
+	 * @param connecting whether nodes are discovered but not connected
+	 * @param joining whether this node has yet to find the cluster
+	 * @param now the time now, in nanoseconds
+	 */
+	void step(boolean accepting, boolean minority, boolean connecting, boolean joining, long now) {
+		boolean ready = accepting && !minority && awaitedPeers().isEmpty();
 
 		if (this.claim.hasTicket() && (!ready || (this.claim.isolated() && isOutranked()))) {
 			if (this.leader && this.claim.isolated()) {
@@ -240,6 +252,8 @@ final class Election {
 		if (!this.claim.hasTicket() && ready && this.listened && isConfirmed()) {
 			setTicket(++this.highestTicket, this.peers.claims().findAny().isEmpty());
 		}
+		// Until it has its ticket again, so that it comes before the new instances
+		setWaiting(minority || (this.claim.waiting() && accepting && !this.claim.hasTicket()));
 		vote();
 
 		if (!this.claim.hasTicket() || countVotes() < this.settings.minimumNodes()
@@ -252,6 +266,25 @@ final class Election {
 			change(this.claim.ticket(), this.claim.isolated(), true);
 			vote();
 		}
+	}
+
+	private void setWaiting(boolean waiting) {
+		if (waiting != this.claim.waiting()) {
+			this.claim = this.claim.withWaiting(waiting);
+			renew();
+		}
+	}
+
+	/**
+	 * Return the peers that may be cut off, if this node is new. It is then on their
+	 * side, and does not know what they have lost.
+	 */
+	List<NodeName> awaitedPeers() {
+		return (this.hasQueued || this.claim.waiting()) ? List.of()
+				: claims().filter((entry) -> entry.getValue().waiting() && entry.getValue().concerns(this.environment))
+					.map(Map.Entry::getKey)
+					.sorted()
+					.toList();
 	}
 
 	/**
@@ -512,6 +545,7 @@ final class Election {
 	}
 
 	private void setTicket(long ticket, boolean isolated) {
+		this.hasQueued |= ticket != 0;
 		change(ticket, isolated, this.claim.leading());
 		this.ticketVersion = this.claim.version();
 	}

@@ -66,7 +66,11 @@ final class ElectionWarnings {
 			report("This application has several leaders, %s, and each runs the jobs. Check the network between them, and set macula.gossip.leader.minimum-nodes to a majority."
 				.formatted(leaders));
 		}
-		if (leaders.isEmpty() && now - this.since >= NO_LEADER.toNanos()) {
+		if (election.claim().waiting()) {
+			// MinorityWait has reported the reason
+			clear();
+		}
+		else if (leaders.isEmpty() && now - this.since >= NO_LEADER.toNanos()) {
 			report("This application has had no leader for %d s, so its @LeaderOnly methods do not run: %s"
 				.formatted(NO_LEADER.toSeconds(), whyNoLeader(election, cluster)));
 		}
@@ -104,6 +108,10 @@ final class ElectionWarnings {
 		if (!cluster.canLink()) {
 			return "this JVM cannot encrypt links, so the instance can neither find the leader nor lead. The health indicator and an earlier warning name the fix.";
 		}
+		if (!election.awaitedPeers().isEmpty()) {
+			return "%s may be cut off from most candidates, and this instance waits with them. Check their logs."
+				.formatted(election.awaitedPeers());
+		}
 		List<NodeName> silent = election.unconfirmedPeers();
 		if (!silent.isEmpty()) {
 			return "%s do not respond to the election. Check their logs and load.".formatted(silent);
@@ -138,7 +146,7 @@ final class ElectionWarnings {
 	void reportRivals(Election election, BooleanSupplier hasPeers) {
 		for (NodeName rival : election.history().takeRivals()) {
 			this.logger.warn(
-					"%s and %s have both been leading, so @LeaderOnly jobs may have run twice. They were not connected. %s, and set macula.gossip.leader.minimum-nodes to a majority of the instances."
+					"%s and %s have both been leading, so @LeaderOnly jobs may have run twice. They were not connected. %s. To prevent that, set macula.gossip.leader.minimum-nodes to a majority of the instances."
 						.formatted(election.self(), rival, hasPeers.getAsBoolean()
 								? "List at least two seeds in macula.gossip.peers" : "Check the network between them"));
 		}

@@ -190,8 +190,8 @@ class ElectionLoopTests {
 	}
 
 	private void start(int minimum, NodeName... others) {
-		ElectionSettings settings = new ElectionSettings(true, minimum, TICK.multipliedBy(3), Duration.ofSeconds(30),
-				Duration.ofSeconds(1));
+		ElectionSettings settings = new ElectionSettings(true, minimum, Duration.ofMinutes(5), TICK.multipliedBy(3),
+				Duration.ofSeconds(30), Duration.ofSeconds(1));
 		Candidate.Listeners listeners = mock();
 		given(listeners.publish(anyBoolean())).willAnswer((call) -> CompletableFuture.completedFuture(true));
 		given(this.cluster.environment()).willReturn("");
@@ -230,7 +230,7 @@ class ElectionLoopTests {
 
 	private Claim claim(long ticket, boolean leading, NodeName candidate) {
 		return new Claim(++this.version, ticket, false, leading, new Vote(candidate, leading, 3, true, ""),
-				JobReport.EMPTY);
+				JobReport.EMPTY, false);
 	}
 
 	private NodeName vote() {

@@ -43,6 +43,8 @@ class ElectionSimulationTests {
 		forSeeds((random) -> {
 			int minimum = 1 + random.nextInt(3);
 			SimulatedElection cluster = new SimulatedElection(random, minimum);
+			// Short enough to end before the cluster is checked
+			cluster.minorityWait = Duration.ofSeconds(random.nextInt(4));
 			IntStream.range(0, SimulatedElection.size(random) - 3).forEach((i) -> cluster.join(0));
 			for (int round = 0; round < 4; round++) {
 				for (int faults = random.nextInt(8); faults >= 0; faults--) {
@@ -81,7 +83,9 @@ class ElectionSimulationTests {
 	@Test
 	void warningShouldNameBothLeadersWhenTwoPartitionsMerge() {
 		forSeeds((random) -> {
-			SimulatedElection cluster = joined(random, SimulatedElection.size(random) - random.nextInt(2), 1);
+			SimulatedElection cluster = new SimulatedElection(random, 1);
+			cluster.minorityWait = Duration.ZERO;
+			join(cluster, SimulatedElection.size(random) - random.nextInt(2));
 			cluster.releaseSteps = 20;
 			cluster.hasPeers = random.nextBoolean();
 			SimulatedElection.Node apart = random.nextBoolean() ? cluster.join(1) : any(cluster, random);
@@ -98,6 +102,81 @@ class ElectionSimulationTests {
 				.allSatisfy((warning) -> assertThat(warning).contains("WARN", "may have run twice",
 						leaders.get(0).name().value(), leaders.get(1).name().value()))
 				.allMatch((warning) -> warning.contains("two seeds") == cluster.hasPeers);
+		});
+	}
+
+	@Test
+	void minorityThatIsCutOffShouldNotLead() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = joined(random, SimulatedElection.size(random), 1);
+			SimulatedElection.Node first = cluster.nodes().get(0);
+			int size = cluster.nodes().size();
+			List<SimulatedElection.Node> minority = cutOffAMinority(cluster, random);
+			Runnable noNewLeaderInTheMinority = () -> assertThat(cluster.leaders()).filteredOn((node) -> node.side == 1)
+				.isSubsetOf(first);
+			cluster.run(Duration.ofSeconds(6), noNewLeaderInTheMinority);
+			if (2 * (minority.size() + 1) < size) {
+				cluster.join(1);
+			}
+			cluster.run(Duration.ofSeconds(6), () -> assertThat(cluster.leaders()).noneMatch((node) -> node.side == 1));
+			List<SimulatedElection.Node> leaders = cluster.leaders();
+			assertThat(leaders).hasSize(1);
+			assertThat(minority).allSatisfy((node) -> assertThat(node.candidate.warnings()).singleElement()
+				.asString()
+				.containsPattern("of the %d candidates .* does not lead until 20.*Z".formatted(size)));
+			cluster.nodes().forEach((node) -> node.side = 0);
+			cluster.run(Duration.ofSeconds(6), () -> assertThat(cluster.leaders()).isEqualTo(leaders));
+			assertThat(cluster.nodes()).allMatch((node) -> node.candidate.hasTicket())
+				.flatMap((node) -> node.candidate.warnings())
+				.isEmpty();
+		});
+	}
+
+	@Test
+	void whenSomeNodesDoNotWaitShouldHaveOneLeaderAfterEachHeal() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = new SimulatedElection(random, 1);
+			for (int size = SimulatedElection.size(random); size > 0; size--) {
+				cluster.minorityWait = Duration.ofMinutes(5 * random.nextInt(2));
+				join(cluster, 1);
+			}
+			for (int round = 0; round < 2; round++) {
+				cutOffAMinority(cluster, random);
+				cluster.run(Duration.ofMillis(random.nextInt(12_000)), NOTHING);
+				cluster.nodes().forEach((node) -> node.side = 0);
+				assertSettled(cluster, 1);
+			}
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void survivorOfSilentHostsShouldLeadAfterTheWaitOrOnceItReachesHalf(boolean newInstance) {
+		SimulatedElection cluster = joined(new Random(0), 3, 1);
+		SimulatedElection.Node survivor = cluster.nodes().get(2);
+		survivor.side = 1;
+		cluster.run(Duration.ofMinutes(newInstance ? 1 : 5), () -> assertThat(survivor.isLeader()).isFalse());
+		if (newInstance) {
+			cluster.join(1);
+		}
+		cluster.run(Duration.ofSeconds(newInstance ? 2 : 6), NOTHING);
+		assertThat(survivor.isLeader()).isTrue();
+		assertThat(survivor.log).anyMatch((line) -> line.contains("may lead again"));
+		assertThat(survivor.candidate.warnings()).isEmpty();
+	}
+
+	@Test
+	void whenMostNodesStopOrCrashTogetherShouldElectWithoutAWait() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = joined(random, SimulatedElection.size(random), 1);
+			SimulatedElection.Node survivor = any(cluster, random);
+			cluster.nodes()
+				.stream()
+				.filter((node) -> node != survivor && random.nextBoolean())
+				.forEach((node) -> cluster.left.add(node.name()));
+			cluster.nodes().retainAll(List.of(survivor));
+			cluster.run(Duration.ofSeconds(3), NOTHING);
+			assertThat(cluster.leaders()).containsExactly(survivor);
 		});
 	}
 
@@ -411,6 +490,23 @@ class ElectionSimulationTests {
 		});
 	}
 
+	/**
+	 * Move fewer than half of the nodes to side 1. Their links do not go silent at the
+	 * same moment.
+	 */
+	private static List<SimulatedElection.Node> cutOffAMinority(SimulatedElection cluster, Random random) {
+		List<SimulatedElection.Node> all = new ArrayList<>(cluster.nodes());
+		Collections.shuffle(all, random);
+		List<SimulatedElection.Node> minority = all.subList(0, 1 + random.nextInt((all.size() - 1) / 2));
+		for (SimulatedElection.Node other : all.subList(minority.size(), all.size())) {
+			minority.forEach((node) -> cluster.cut(node, other));
+			cluster.run(Duration.ofMillis(random.nextInt(150)), NOTHING);
+		}
+		minority.forEach((node) -> node.side = 1);
+		cluster.heal();
+		return minority;
+	}
+
 	private static List<String> splitBrainWarnings(SimulatedElection.Node node) {
 		return node.log.stream().filter((line) -> line.contains("have both been leading")).toList();
 	}
@@ -419,13 +515,12 @@ class ElectionSimulationTests {
 		return cluster.nodes().stream().filter((node) -> node.jobs.running().contains(JOB)).toList();
 	}
 
-	/**
-	 * Create a cluster whose nodes join one at a time. The first node becomes the leader,
-	 * and the second node is next in line to lead.
-	 */
 	private static SimulatedElection joined(Random random, int size, int minimum) {
-		SimulatedElection cluster = new SimulatedElection(random, minimum);
-		for (int i = 0; i < size; i++) {
+		return join(new SimulatedElection(random, minimum), size);
+	}
+
+	private static SimulatedElection join(SimulatedElection cluster, int nodes) {
+		for (int i = 0; i < nodes; i++) {
 			cluster.join(0);
 			cluster.run(Duration.ofSeconds(6), NOTHING);
 		}

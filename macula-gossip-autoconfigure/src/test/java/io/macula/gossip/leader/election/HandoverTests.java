@@ -22,12 +22,13 @@ class HandoverTests {
 	void leaderShouldReleaseTheLeadAtOnceButStayUntilItsJobEnds() {
 		JobState jobs = new JobState();
 		Election election = new Election(NodeName.of("a@host"), "",
-				new ElectionSettings(true, 1, Duration.ZERO, Duration.ofHours(1), Duration.ofHours(1)), jobs,
-				new ElectionLog(new NoOpLog()), 0);
-		election.step(Map.of(), true, false, false, 0);
-		election.step(Map.of(SUCCESSOR, "link"), true, false, false, 0);
+				new ElectionSettings(true, 1, Duration.ZERO, Duration.ZERO, Duration.ofHours(1), Duration.ofHours(1)),
+				jobs, new ElectionLog(new NoOpLog()), 0);
+		election.step(true, false, false, false, 0);
+		election.follow(Map.of(SUCCESSOR, "link"), 0);
+		election.step(true, false, false, false, 0);
 		election.received(SUCCESSOR,
-				new Claim(1, 0, false, false, new Vote(null, false, 1, true, ""), JobReport.EMPTY));
+				new Claim(1, 0, false, false, new Vote(null, false, 1, true, ""), JobReport.EMPTY, false));
 		jobs.begin("export");
 		election.dropTicket();
 		Handover handover = new Handover(election, 0, CompletableFuture.completedFuture(true));

@@ -1,5 +1,6 @@
 package io.macula.gossip.leader.election;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -130,6 +131,7 @@ class JobSimulationTests {
 
 	@Test
 	void newLeaderShouldReportACronRunAsPossiblyMissedDuringAPartition() {
+		this.application.cluster.minorityWait = Duration.ZERO;
 		SimulatedInstance leader = start(CRON);
 		SimulatedInstance successor = start(CRON);
 		SimulatedInstance apart = start(CRON);

@@ -112,7 +112,7 @@ class NodeDownSimulationTests {
 					this.application.start(List.of(), 1);
 				}
 				// The leader either has time for its calls, or clearly has not
-				this.application.run(random.nextBoolean() ? 1_000 : 10_000);
+				this.application.run(random.nextBoolean() ? random.nextInt(1_000) : 10_000);
 			}
 			this.application.run(12_000);
 			assertThat(all.subList(0, 2)).as("seed %d", seed)
@@ -133,9 +133,8 @@ class NodeDownSimulationTests {
 			this.application.run(5_000);
 		}
 		assertThat(all.get(0).node.log).noneMatch((line) -> line.contains("may have run on no instance"));
-		assertThat(all.get(1).node.log).filteredOn((line) -> line.contains("may have run on no instance"))
-			.hasSize(3)
-			.allMatch((line) -> line.startsWith("WARN"));
+		assertThat(all.get(1).node.log).filteredOn((line) -> line.matches("WARN .*may have run on no instance.*"))
+			.hasSize(3);
 	}
 
 	private List<SimulatedInstance> loseThreeOfFive(Random random) {
@@ -165,9 +164,11 @@ class NodeDownSimulationTests {
 		this.application.kill(all.get(0));
 		this.application.run(9_000);
 		this.application.kill(all.get(2));
+		// They only vote. Otherwise the one that links first would lead.
+		all.get(3).node.toggleReadiness();
 		all.get(3).node.side = 0;
 		this.application.run(3_000);
-		this.application.start(List.of(), 1);
+		this.application.start(List.of(), 1).node.toggleReadiness();
 		this.application.run(9_000);
 		assertThat(all).flatMap((instance) -> instance.released)
 			.containsExactly(all.get(0).node.name(), all.get(2).node.name());

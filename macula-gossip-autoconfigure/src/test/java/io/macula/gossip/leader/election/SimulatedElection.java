@@ -87,6 +87,12 @@ final class SimulatedElection {
 	Duration interval = Duration.ofMillis(1500);
 
 	/**
+	 * The time for which a node that may be cut off does not lead. A change affects only
+	 * nodes that join later.
+	 */
+	Duration minorityWait = Duration.ofMinutes(5);
+
+	/**
 	 * The time after which a silent link is closed. A change affects only nodes that join
 	 * later.
 	 */
@@ -106,7 +112,7 @@ final class SimulatedElection {
 	}
 
 	private ElectionSettings settings() {
-		return new ElectionSettings(true, this.minimumNodes, this.interval.multipliedBy(2),
+		return new ElectionSettings(true, this.minimumNodes, this.minorityWait, this.interval.multipliedBy(2),
 				this.timeout.minus(this.interval.multipliedBy(4).dividedBy(3)), Duration.ofMillis(500));
 	}
 

@@ -17,8 +17,9 @@ import io.macula.gossip.autoconfigure.leader.GossipLeaderAutoConfiguration;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.support.WarningSource;
 import io.macula.gossip.testing.ApplicationProcess;
-import io.macula.gossip.testing.ChildProcess;
+import io.macula.gossip.testing.Baseline;
 import io.macula.gossip.testing.Lan;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.SpringApplication;
@@ -35,12 +37,14 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a host which loses its path to the two others releases nobody's work, and
- * that they release its work once.
+ * Tests that a host which loses its path to the two others runs no job and releases
+ * nobody's work, and that they release its work once.
  */
 @Tag("slow")
 @Tag("once")
@@ -71,7 +75,12 @@ class CutOffContractTests {
 					.atMost(Duration.ofMinutes(1))
 					.until(() -> released("released").contains(cut.name()));
 				assertThat(cut.printed("released")).isEmpty();
-				assertThat(cut.log()).contains("it may be cut off");
+				assertThat(cut.log()).contains("it may be cut off", "It does not lead until");
+				int runs = cut.printed("ran").size();
+				int all = released("ran").size();
+				Awaitility.await().until(() -> released("ran").size() >= all + 20);
+				assertThat(cut.printed("ran")).as("runs on the side that is cut off").hasSize(runs);
+				assertThat(cut.ask("warnings")).contains("It does not lead until");
 				lan.run("heal");
 				awaitAll(" 2");
 				Awaitility.await()
@@ -116,6 +125,35 @@ class CutOffContractTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	@Timeout(240)
+	@Requires(Baseline.class)
+	void clusterWithBaselineNodesShouldHaveOneLeaderAfterEachHeal(boolean baselineLeads) throws Exception {
+		try (Lan lan = new Lan(3)) {
+			try {
+				IntStream.rangeClosed(1, 3).forEach((host) -> start(lan, host, 1, (host == 1) == baselineLeads));
+				for (int host = 1; host <= 2; host++) {
+					awaitAll(" 2");
+					lan.run("partition", host, "1 2 3".replace(String.valueOf(host), ""));
+					ApplicationProcess cut = this.instances.get(host - 1);
+					Awaitility.await().until(() -> cut.ask("state").endsWith(" 0"));
+					lan.run("heal");
+					Awaitility.await().during(Duration.ofSeconds(2)).untilAsserted(() -> {
+						String state = cut.ask("state");
+						assertThat(state).endsWith(" 2").doesNotStartWith("none");
+						for (ApplicationProcess instance : this.instances) {
+							assertThat(instance.ask("state")).isEqualTo(state);
+						}
+					});
+				}
+			}
+			finally {
+				this.instances.forEach(ApplicationProcess::close);
+			}
+		}
+	}
+
 	private List<String> released(String kind) {
 		return this.instances.stream().flatMap((instance) -> instance.printed(kind).stream()).toList();
 	}
@@ -125,9 +163,14 @@ class CutOffContractTests {
 	}
 
 	private void start(Lan lan, int host, int minimum) {
+		start(lan, host, minimum, false);
+	}
+
+	private void start(Lan lan, int host, int minimum, boolean baseline) {
 		List<String> command = new ArrayList<>(lan.command(host));
-		command.addAll(ChildProcess.java(Application.class.getName(), "--macula.gossip.leader.enabled=true",
-				"--macula.gossip.leader.minimum-nodes=" + minimum));
+		command.addAll(ApplicationProcess.javaWith(
+				baseline ? Baseline.classPath() : System.getProperty("java.class.path"), Application.class.getName(),
+				"--macula.gossip.leader.enabled=true", "--macula.gossip.leader.minimum-nodes=" + minimum));
 		ApplicationProcess instance = new ApplicationProcess(command);
 		this.instances.add(instance);
 		instance.name();
@@ -136,6 +179,7 @@ class CutOffContractTests {
 
 	@ImportAutoConfiguration({ GossipAutoConfiguration.class, GossipLeaderAutoConfiguration.class })
 	@Import(Orders.class)
+	@EnableScheduling
 	public static class Application {
 
 		@Autowired
@@ -146,8 +190,19 @@ class CutOffContractTests {
 			System.out.println("> started " + Cluster.service(context).getNodeName());
 			new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines()
 				.forEach((line) -> System.out
-					.println("> = " + context.getBean(Leadership.class).getLeader().map(NodeName::value).orElse("none")
-							+ " " + Cluster.service(context).getConnected().size()));
+					.println("> = " + (line.equals("warnings") ? warnings(context) : state(context))));
+		}
+
+		private static String state(ApplicationContext context) {
+			return context.getBean(Leadership.class).getLeader().map(NodeName::value).orElse("none") + " "
+					+ Cluster.service(context).getConnected().size();
+		}
+
+		/**
+		 * Return what the endpoint and the dashboard show.
+		 */
+		private static List<String> warnings(ApplicationContext context) {
+			return ((WarningSource) context.getBean(Leadership.class)).warnings(Cluster.service(context));
 		}
 
 		@EventListener
@@ -169,6 +224,12 @@ class CutOffContractTests {
 
 		boolean hasReleased() {
 			return this.released;
+		}
+
+		@LeaderOnly
+		@Scheduled(fixedRate = 100)
+		void poll() {
+			System.out.println("> ran once");
 		}
 
 		@LeaderOnly

@@ -102,7 +102,7 @@ class DeploymentIntegrationTests {
 	@ParameterizedTest
 	@CsvSource({ "true, 2", "true, 1", "false, 1" })
 	@Timeout(300)
-	void hostThatIsCutOffShouldReleaseNobody(boolean leader, int minimumNodes) throws Exception {
+	void hostThatIsCutOffShouldRunNoJobAndReleaseNobody(boolean leader, int minimumNodes) throws Exception {
 		this.schedulerThreads = 6;
 		this.minimumNodes = minimumNodes;
 		try (Lan hosts = new Lan(DATABASE_HOST); ChildProcess database = startDatabase(hosts)) {
@@ -114,6 +114,9 @@ class DeploymentIntegrationTests {
 			hosts.run("partition", index + 1, "1 2 3".replace(String.valueOf(index + 1), ""));
 			Awaitility.await().until(() -> cut.log().contains("it may be cut off"));
 			hold(RECOVERY);
+			int runs = cut.reports("job-begin").size();
+			hold(RECOVERY);
+			assertThat(cut.reports("job-begin")).as("runs on the host that is cut off").hasSize(runs);
 			hosts.run("heal");
 			awaitAgreement();
 			hold(RECOVERY.plusSeconds(2));
