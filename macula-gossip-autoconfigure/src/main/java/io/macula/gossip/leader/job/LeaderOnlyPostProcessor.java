@@ -254,6 +254,8 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 				if (!standalone) {
 					BypassedMethods.check(type, method, definitionOf(name));
 					RoutedMethods.check(job.name(), specific);
+					ClusterEventListeners.check(job.name(), type, specific);
+					SchedulerLocks.check(job.name(), specific, this.context.getBeanFactory());
 				}
 				// A meter that exists from the start shows a job that never succeeds
 				this.statistics.of(job);

@@ -1,14 +1,25 @@
 package io.macula.gossip.contract.job;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 import io.awspring.cloud.sqs.annotation.SqsListener;
 import io.macula.gossip.GossipHandler;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.beam.PhoenixListener;
 import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.event.ClusterEvent;
+import io.macula.gossip.event.ClusterEventEnvelope;
+import io.macula.gossip.event.ClusterEventsMissedEvent;
 import io.macula.gossip.leader.LeaderOnly;
 import jakarta.annotation.PostConstruct;
+import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
+import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock.InterceptMode;
+import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -20,8 +31,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
 import org.springframework.messaging.handler.annotation.MessageMapping;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.util.StringUtils;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.service.annotation.PostExchange;
@@ -35,6 +53,8 @@ import static org.assertj.core.api.Assertions.assertThatException;
  */
 @ExtendWith(OutputCaptureExtension.class)
 class RefusedJobContractTests {
+
+	private static final String PHOENIX = "macula.gossip.phoenix.pubsub=Shop.PubSub";
 
 	private final Cluster cluster = Cluster.onLoopback();
 
@@ -50,26 +70,48 @@ class RefusedJobContractTests {
 				Arguments.of(Observing.class, "@EventListener"), Arguments.of(Queueing.class, "container"),
 				Arguments.of(Initializing.class, "ApplicationReadyEvent"),
 				Arguments.of(Destroying.class, "remove @LeaderOnly"), Arguments.of(Closing.class, "destroyMethod"),
-				Arguments.of(AutoClosing.class, "destroyMethod"));
+				Arguments.of(AutoClosing.class, "destroyMethod"), Arguments.of(LockedInScheduler.class, "PROXY_METHOD"),
+				Arguments.of(LockedWithTwoSchedules.class, "PROXY_METHOD"));
+	}
+
+	static Stream<Arguments> clusterEventListeners() {
+		return Stream
+			.of(ByParameter.class, ByClasses.class, AfterCommit.class, ByEnvelope.class, AnyEnvelope.class,
+					ByPayload.class, BySealedType.class, ByInterface.class, ByTypeArgument.class, FromPhoenix.class)
+			.map((bean) -> Arguments.of(bean, "Do the work on the instance that publishes"));
 	}
 
 	@ParameterizedTest
-	@MethodSource("mistakes")
+	@MethodSource({ "mistakes", "clusterEventListeners" })
 	void methodThatCannotBeLeaderOnlyShouldBeRefused(Class<?> bean, String fix, CapturedOutput output) {
 		assertThatException().isThrownBy(() -> this.cluster.start(Shop.class, (beans) -> beans.registerBean(bean),
-				"macula.gossip.leader.enabled=true"));
+				"macula.gossip.leader.enabled=true", PHOENIX));
 		assertThat(output).contains("APPLICATION FAILED TO START", fix).containsAnyOf(bean.getSimpleName(), "Ledger");
-		assertThat(this.cluster.start(Shop.class, (beans) -> beans.registerBean(bean), "macula.gossip.standalone=true")
+		assertThat(this.cluster
+			.start(Shop.class, (beans) -> beans.registerBean(bean), "macula.gossip.standalone=true", PHOENIX)
 			.isRunning()).isTrue();
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { Ledger.class, NotClosing.class })
+	@ValueSource(classes = { Ledger.class, NotClosing.class, OtherListeners.class, AnyApplicationEvent.class,
+			LockedSeparately.class })
 	void methodThatOnlyResemblesAMistakeShouldStart(Class<?> bean) {
 		assertThat(
 				this.cluster.start(Shop.class, (beans) -> beans.registerBean(bean), "macula.gossip.leader.enabled=true")
 					.isRunning())
 			.isTrue();
+	}
+
+	@Test
+	void whenShedLockProxiesTheMethodOnlyTheLeaderShouldTakeTheLock() {
+		ApplicationContext leader = this.cluster.startCandidate(Shop.class,
+				(beans) -> beans.registerBean(LockedInMethod.class));
+		ApplicationContext follower = this.cluster.startCandidate(Shop.class,
+				(beans) -> beans.registerBean(LockedInMethod.class));
+		follower.getBean(LockedInMethod.class).run();
+		leader.getBean(LockedInMethod.class).run();
+		assertThat(follower.getBean(LockedInMethod.class).locks()).isEmpty();
+		assertThat(leader.getBean(LockedInMethod.class).locks()).containsExactly("report");
 	}
 
 	@Test
@@ -199,6 +241,237 @@ class RefusedJobContractTests {
 		@LeaderOnly
 		@Override
 		public void onNodeDown(NodeDownEvent event) {
+		}
+
+	}
+
+	sealed interface Change {
+
+	}
+
+	@ClusterEvent("ordered")
+	record Ordered() implements Change {
+	}
+
+	record Viewed() implements Change {
+	}
+
+	static class ByParameter {
+
+		@LeaderOnly
+		@EventListener
+		void run(Ordered event) {
+		}
+
+	}
+
+	static class ByClasses {
+
+		@LeaderOnly
+		@EventListener({ Viewed.class, Ordered.class })
+		void run() {
+		}
+
+	}
+
+	static class AfterCommit {
+
+		@LeaderOnly
+		@TransactionalEventListener(classes = Ordered.class, fallbackExecution = true)
+		void run(Object event) {
+		}
+
+	}
+
+	static class ByEnvelope {
+
+		@LeaderOnly
+		@EventListener
+		void run(ClusterEventEnvelope<Ordered> event) {
+		}
+
+	}
+
+	static class AnyEnvelope {
+
+		@LeaderOnly
+		@EventListener(ClusterEventEnvelope.class)
+		void run() {
+		}
+
+	}
+
+	static class ByPayload {
+
+		@LeaderOnly
+		@EventListener
+		void run(PayloadApplicationEvent<Ordered> event) {
+		}
+
+	}
+
+	static class BySealedType {
+
+		@LeaderOnly
+		@EventListener
+		void run(Change event) {
+		}
+
+	}
+
+	static class ByInterface implements ApplicationListener<ClusterEventEnvelope<Ordered>> {
+
+		@LeaderOnly
+		@Override
+		public void onApplicationEvent(ClusterEventEnvelope<Ordered> event) {
+		}
+
+	}
+
+	abstract static class GenericListener<E extends ApplicationEvent> implements ApplicationListener<E> {
+
+		@LeaderOnly
+		@Override
+		public void onApplicationEvent(E event) {
+		}
+
+	}
+
+	static class ByTypeArgument extends GenericListener<PayloadApplicationEvent<Ordered>> {
+
+	}
+
+	static class AnyApplicationEvent extends GenericListener<ApplicationEvent> {
+
+	}
+
+	static class FromPhoenix {
+
+		@LeaderOnly
+		@PhoenixListener("orders")
+		void run(String order) {
+		}
+
+	}
+
+	static class OtherListeners {
+
+		@LeaderOnly
+		@EventListener
+		void local(Viewed event) {
+		}
+
+		@LeaderOnly
+		@EventListener(Viewed.class)
+		void narrowed(Change event) {
+		}
+
+		@LeaderOnly
+		@EventListener
+		void any(Object event) {
+		}
+
+		@LeaderOnly
+		@EventListener
+		void anyApplicationEvent(ApplicationEvent event) {
+		}
+
+		@LeaderOnly
+		@EventListener
+		void anyPayload(PayloadApplicationEvent<?> event) {
+		}
+
+		@LeaderOnly
+		@EventListener
+		void down(NodeDownEvent event) {
+		}
+
+		@LeaderOnly
+		@EventListener
+		void missed(ClusterEventsMissedEvent event) {
+		}
+
+		@LeaderOnly
+		void noListener(Ordered event) {
+		}
+
+		@EventListener
+		void everywhere(Ordered event) {
+		}
+
+	}
+
+	static class Locking {
+
+		private final List<String> locks = new CopyOnWriteArrayList<>();
+
+		@Bean
+		LockProvider lockProvider() {
+			return (lock) -> {
+				this.locks.add(lock.getName());
+				return Optional.empty();
+			};
+		}
+
+		List<String> locks() {
+			return this.locks;
+		}
+
+	}
+
+	@SuppressWarnings({ "deprecation", "removal" })
+	@EnableSchedulerLock(defaultLockAtMostFor = "1m", interceptMode = InterceptMode.PROXY_SCHEDULER)
+	static class LockedInScheduler extends Locking {
+
+		@LeaderOnly
+		@Scheduled(cron = "@yearly")
+		@SchedulerLock(name = "report")
+		void run() {
+		}
+
+	}
+
+	@SuppressWarnings({ "deprecation", "removal" })
+	@EnableSchedulerLock(defaultLockAtMostFor = "1m", interceptMode = InterceptMode.PROXY_SCHEDULER)
+	static class LockedWithTwoSchedules extends Locking {
+
+		@LeaderOnly
+		@Scheduled(cron = "@yearly")
+		@Scheduled(cron = "@monthly")
+		@SchedulerLock(name = "report")
+		void run() {
+		}
+
+	}
+
+	@SuppressWarnings({ "deprecation", "removal" })
+	@EnableSchedulerLock(defaultLockAtMostFor = "1m", interceptMode = InterceptMode.PROXY_SCHEDULER)
+	static class LockedSeparately extends Locking {
+
+		@LeaderOnly
+		@Scheduled(cron = "@yearly")
+		void onLeader() {
+		}
+
+		@Scheduled(cron = "@yearly")
+		@SchedulerLock(name = "report")
+		void withLock() {
+		}
+
+		@LeaderOnly
+		@SchedulerLock(name = "report")
+		void unscheduled() {
+		}
+
+	}
+
+	@EnableSchedulerLock(defaultLockAtMostFor = "1m", interceptMode = InterceptMode.PROXY_METHOD)
+	static class LockedInMethod extends Locking {
+
+		@LeaderOnly
+		@Scheduled(cron = "@yearly")
+		@SchedulerLock(name = "report")
+		void run() {
 		}
 
 	}
