@@ -65,7 +65,9 @@ class DocumentedSnippetsTests {
 			import java.time.*;
 			import java.util.List;
 			import java.util.Map;
+			import java.util.Optional;
 			import java.util.concurrent.*;
+			import java.util.function.Supplier;
 			import org.junit.jupiter.api.Test;
 			import org.quartz.*;
 			import org.quartz.Scheduler;
@@ -81,6 +83,7 @@ class DocumentedSnippetsTests {
 			import org.springframework.context.event.*;
 			import org.springframework.core.annotation.Order;
 			import org.springframework.cache.annotation.*;
+			import org.springframework.jdbc.core.simple.JdbcClient;
 			import org.springframework.jms.annotation.JmsListener;
 			import org.springframework.jms.config.JmsListenerEndpointRegistry;
 			import org.springframework.jms.listener.DefaultMessageListenerContainer;
@@ -100,6 +103,7 @@ class DocumentedSnippetsTests {
 			import org.springframework.stereotype.*;
 			import org.springframework.transaction.annotation.*;
 			import org.springframework.transaction.event.*;
+			import org.springframework.transaction.support.TransactionTemplate;
 			import org.springframework.web.bind.annotation.*;
 			import org.springframework.web.client.*;
 			import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
