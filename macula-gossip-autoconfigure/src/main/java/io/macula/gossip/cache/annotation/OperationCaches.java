@@ -122,7 +122,8 @@ final class OperationCaches {
 		long position = this.caches.log().position();
 		// A reactive method's thread goes on to other work
 		return new NotifyingCache(covered, this.caches.sender(),
-				(reactive != null) ? ValueOrigin.at(position) : ValueOrigin.ofThisThread(position), reactive);
+				(reactive != null) ? ValueOrigin.ofReactiveCall(position) : ValueOrigin.ofThisThread(position),
+				reactive);
 	}
 
 	private record Bypass(CacheManager manager, CacheResolver resolver, @Nullable CacheManager holder) {

@@ -47,11 +47,11 @@ final class DirectCache extends GuardedCache {
 			change(key, value, annotated);
 		}
 		else if (last != null && last.isContinuedBy(key, value)) {
-			store().put(key, value, last.origin());
+			store().put(key, value, originOf(last));
 		}
 		else if (!this.evictions.sendsPuts(store())) {
 			// Its value may be the only copy, so only this thread's own miss counts
-			fill(key, value, (last != null && last.isUnfilled(key) && match != null) ? last.origin() : now(), last);
+			fill(key, value, (last != null && last.isUnfilled(key) && match != null) ? originOf(last) : now(), last);
 		}
 		else if (match != null && match.fill()) {
 			fill(key, value, match.origin(), last);
@@ -63,6 +63,16 @@ final class DirectCache extends GuardedCache {
 		else {
 			changeUnlessPartOfAFill(key, value, (match != null) ? match.origin() : now(), last);
 		}
+	}
+
+	/**
+	 * A value that may be the only copy is kept after this thread's own eviction, however
+	 * that was made.
+	 */
+	private ValueOrigin originOf(Miss own) {
+		ValueOrigin origin = own.origin();
+		return this.evictions.sendsPuts(store()) ? origin
+				: new ValueOrigin(origin.position(), own.thread(), origin.transaction());
 	}
 
 	private ValueOrigin now() {
@@ -96,12 +106,15 @@ final class DirectCache extends GuardedCache {
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
 		Misses.Match match = this.misses.take(key);
 		Miss last = this.misses.last();
-		boolean own = last != null && last.isUnfilled(key);
-		if (last != null && own) {
+		ValueOrigin own = null;
+		if (last != null && last.isUnfilled(key)) {
+			own = originOf(last);
 			last.fill(value);
 		}
-		return putIfAbsent(key, value,
-				(match != null && (own || this.evictions.sendsPuts(store()))) ? match.origin() : null);
+		if (match == null) {
+			return putIfAbsent(key, value, null);
+		}
+		return putIfAbsent(key, value, this.evictions.sendsPuts(store()) ? match.origin() : own);
 	}
 
 	@Override

@@ -93,11 +93,12 @@ public final class ChangeLog {
 	/**
 	 * Mark a change that the calling thread makes in a store itself.
 	 * @param key the key, or {@code null} for all
+	 * @param author the id of that thread, or of its reactive call
 	 * @return its position
 	 */
-	synchronized long changed(Marks marks, @Nullable Object key) {
+	synchronized long changed(Marks marks, @Nullable Object key, long author) {
 		long next = this.position + 1;
-		marks.add(key, next, Thread.currentThread().getId());
+		marks.add(key, next, author);
 		return publish(next, 1);
 	}
 

@@ -98,6 +98,8 @@ final class Fills {
 
 		private volatile boolean overdue;
 
+		private volatile boolean blocking;
+
 		/** Changes whenever the last member has to check the fill again. */
 		private int version;
 
@@ -133,6 +135,17 @@ final class Fills {
 		void startLate() {
 			outdate();
 			Fills.this.lateStarts.incrementAndGet();
+		}
+
+		/**
+		 * A member may stay for as long as a load takes.
+		 */
+		void setBlocking() {
+			this.blocking = true;
+		}
+
+		boolean isBlocking() {
+			return this.blocking;
 		}
 
 		boolean isOutdated() {

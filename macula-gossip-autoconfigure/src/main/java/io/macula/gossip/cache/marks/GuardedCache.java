@@ -189,6 +189,7 @@ public abstract class GuardedCache implements Cache {
 		// Caffeine stores the future at once, and holds no lock until it completes
 		while (true) {
 			Load load = new Load(this.store, key, transaction);
+			load.setNonBlocking();
 			try {
 				CompletableFuture<T> value = load.prepare() ? retrieve(key, loader, load) : loader.get();
 				if (load.hasLoaded()) {

@@ -127,7 +127,7 @@ public final class GuardedStore {
 	public Change markAndTest(Object key, ValueOrigin origin) {
 		synchronized (this.log) {
 			boolean outdated = isOutdated(key, origin);
-			return new Change(this.log.changed(this.marks, key), outdated);
+			return new Change(this.log.changed(this.marks, key, origin.author()), outdated);
 		}
 	}
 
@@ -168,7 +168,7 @@ public final class GuardedStore {
 	 * @param key the key, or {@code null} for all
 	 */
 	public void mark(@Nullable Object key) {
-		this.log.changed(this.marks, key);
+		this.log.changed(this.marks, key, Thread.currentThread().getId());
 	}
 
 	<T> T write(@Nullable Object key, Supplier<T> change) {

@@ -28,6 +28,8 @@ final class Load {
 
 	private boolean loaded;
 
+	private boolean nonBlocking;
+
 	Load(GuardedStore store, Object key, @Nullable ValueOrigin transaction) {
 		store.log().lease().check();
 		this.store = store;
@@ -35,6 +37,14 @@ final class Load {
 		this.transaction = transaction;
 		this.began = store.log().position();
 		this.lateStarts = store.fills().lateStarts();
+	}
+
+	/**
+	 * The store keeps the load's future, so this read neither waits for a loader nor
+	 * makes others wait for its own.
+	 */
+	void setNonBlocking() {
+		this.nonBlocking = true;
 	}
 
 	/**
@@ -55,13 +65,13 @@ final class Load {
 	 * Wait until the store has no outdated value, and is not about to get one. The
 	 * store's lock would make this read wait as long.
 	 * @return {@code false} if this thread cannot wait, because the outdated fill may
-	 * need a lock that it holds
+	 * need a lock that it holds, or the read must not block
 	 */
 	boolean prepare() {
 		while (!joinIfReady()) {
 			Fills.Fill other = this.store.fills().of(this.key);
 			if (other != null && other.isOutdatedFor(this.began)) {
-				if (this.store.fills().includesCurrentThread()) {
+				if ((this.nonBlocking && other.isBlocking()) || this.store.fills().includesCurrentThread()) {
 					return false;
 				}
 				other.awaitEnd();
@@ -103,6 +113,9 @@ final class Load {
 	 */
 	void beginUnseen() {
 		Fills.Fill fill = join();
+		if (!this.nonBlocking) {
+			fill.setBlocking();
+		}
 		if (this.store.marks().outdates(this.key, this.transaction)) {
 			// It would otherwise repeat itself for its own value
 			this.loaded = true;

@@ -22,7 +22,10 @@ final class Marks {
 
 	private volatile Mark cleared = Mark.NONE;
 
-	private volatile long forgotten;
+	private volatile Mark forgotten;
+
+	/** The changes of single keys so far, as if they were of one key. */
+	private Mark anyKey;
 
 	private volatile long last;
 
@@ -33,7 +36,8 @@ final class Marks {
 	private final AtomicLong removed = new AtomicLong();
 
 	Marks(long forgotten) {
-		this.forgotten = forgotten;
+		this.anyKey = Mark.NONE.then(forgotten, ValueOrigin.NO_THREAD);
+		this.forgotten = this.anyKey;
 		this.last = forgotten;
 	}
 
@@ -48,7 +52,7 @@ final class Marks {
 			this.cleared = this.cleared.then(position, thread);
 		}
 		else {
-			this.current.last = position;
+			addToGeneration(position, thread);
 			this.current.keys.compute(key,
 					(same, before) -> Objects.requireNonNullElse(before, Mark.NONE).then(position, thread));
 		}
@@ -68,10 +72,15 @@ final class Marks {
 		}
 		else {
 			this.last = position;
-			this.current.last = position;
+			addToGeneration(position, ValueOrigin.NO_THREAD);
 			this.current.search.add(key, position);
 		}
 		this.queued = position;
+	}
+
+	private void addToGeneration(long position, long thread) {
+		this.anyKey = this.anyKey.then(position, thread);
+		this.current.last = this.anyKey;
 	}
 
 	void removedUpTo(long position) {
@@ -79,8 +88,8 @@ final class Marks {
 	}
 
 	void forgetOldest() {
-		if (this.previous.last != 0 || this.current.last != 0) {
-			this.forgotten = Math.max(this.forgotten, this.previous.last);
+		if (this.previous.last != null || this.current.last != null) {
+			this.forgotten = Objects.requireNonNullElse(this.previous.last, this.forgotten);
 			this.previous = this.current;
 			this.current = new Generation();
 		}
@@ -111,7 +120,7 @@ final class Marks {
 	private long latest(Object key, long thread) {
 		// In the opposite order of the writes in forgetOldest
 		long latest = Math.max(this.current.latest(key, thread), this.previous.latest(key, thread));
-		return Math.max(latest, Math.max(this.forgotten, this.cleared.seenBy(thread)));
+		return Math.max(latest, Math.max(this.forgotten.seenBy(thread), this.cleared.seenBy(thread)));
 	}
 
 	/**
@@ -142,7 +151,7 @@ final class Marks {
 		/** The received keys that cannot be rebuilt here. */
 		private final KeySearch search = new KeySearch();
 
-		private long last;
+		private @Nullable Mark last;
 
 		long latest(Object key, long thread) {
 			return Math.max(this.keys.getOrDefault(key, Mark.NONE).seenBy(thread), this.search.latest(key));

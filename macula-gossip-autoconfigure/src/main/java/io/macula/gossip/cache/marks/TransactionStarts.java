@@ -83,6 +83,8 @@ public final class TransactionStarts {
 		/** {@code null} once it has ended, which JTA can report on another thread. */
 		private volatile @Nullable ValueOrigin origin;
 
+		private long suspendedAt;
+
 	}
 
 	/**
@@ -146,6 +148,11 @@ public final class TransactionStarts {
 	 */
 	private record End(TransactionStarts starts, Start start) implements TransactionSynchronization {
 
+		@Override
+		public void suspend() {
+			this.start.suspendedAt = this.starts.position.getAsLong();
+		}
+
 		/**
 		 * The snapshot has this transaction's own changes, but not those that the thread
 		 * has made while it was suspended.
@@ -153,8 +160,10 @@ public final class TransactionStarts {
 		@Override
 		public void resume() {
 			ValueOrigin origin = this.start.origin;
-			if (origin != null) {
-				this.start.origin = ValueOrigin.at(origin.position());
+			if (origin != null && origin.transaction() == null
+					&& this.starts.position.getAsLong() != this.start.suspendedAt) {
+				this.start.origin = new ValueOrigin(origin.position(), origin.thread(),
+						ValueOrigin.at(this.start.suspendedAt));
 			}
 		}
 

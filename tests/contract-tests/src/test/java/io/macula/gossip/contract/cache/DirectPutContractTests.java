@@ -121,6 +121,23 @@ class DirectPutContractTests {
 		assertThat(cache.get(key, String.class)).isEqualTo("new");
 	}
 
+	@Test
+	void onlyCopyShouldBeKeptAfterItsThreadsOwnMissAndEviction() {
+		try (Cluster own = Cluster.onLoopback()) {
+			ApplicationContext context = own.start(Shop.class, "macula.gossip.cache.names=*");
+			Cache cache = cache(context, "only-evicted");
+			List<Consumer<String>> evictions = List.of(cache::evict, context.getBean(Shop.class)::reset,
+					(key) -> context.getBean(ClusterCaches.class).evict(cache.getName(), key));
+			List<Consumer<String>> puts = List.of((key) -> cache.put(key, key), (key) -> cache.putIfAbsent(key, key));
+			evictions.forEach((eviction) -> puts.forEach((put) -> {
+				String key = UUID.randomUUID().toString();
+				assertThat(cache.get(key)).isNull();
+				eviction.andThen(put).accept(key);
+				assertThat(cache.get(key, String.class)).isEqualTo(key);
+			}));
+		}
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "*, prices, true, true", "*, rates, true, true", "*, failed-logins, true, false",
 			"*, only-evicted, true, false", "failed-logins, failed-logins, true, true",

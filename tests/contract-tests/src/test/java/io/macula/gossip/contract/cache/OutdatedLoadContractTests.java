@@ -12,6 +12,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.macula.gossip.NodeName;
@@ -34,11 +35,15 @@ import reactor.core.publisher.Mono;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.Cache;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.ReactiveTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -145,6 +150,72 @@ class OutdatedLoadContractTests {
 		put(subject, 0, Load.of(() -> this.versions.update(0)));
 		this.reader.flush();
 		assertCached(subject, Read.CACHEABLE, 0);
+	}
+
+	@ParameterizedTest
+	@MethodSource("reactiveStores")
+	void reactiveCachePutThatBeganBeforeAnEvictionShouldNotBeKept(Subject subject) {
+		assertFreshAfterEachChange(subject, Read.MONO, (id, change) -> {
+			try (HeldLoad put = new HeldLoad(() -> this.versions.update(id),
+					(update) -> putReactively(subject, id, update).block())) {
+				change.run();
+			}
+		});
+	}
+
+	@ParameterizedTest
+	@MethodSource("reactiveStores")
+	void reactiveCachePutThatNothingOvertakesShouldBeKept(Subject subject) {
+		clear(subject);
+		Load update = Load.of(() -> this.versions.update(0));
+		putReactively(subject, 0, update).block(VersionedInstance.TIMEOUT);
+		assertCached(subject, Read.MONO, 0);
+		inReactiveTransaction(putReactively(subject, 0, update)).block(VersionedInstance.TIMEOUT);
+		assertCached(subject, Read.MONO, 0);
+	}
+
+	@Test
+	void importShouldKeepMoreEntriesThanThereAreMarks() {
+		Cache totals = this.reader.cache("totals");
+		// More than are remembered, since the commit marks each key again
+		List<Integer> keys = IntStream.range(0, 17_000).boxed().toList();
+		this.reader.inTransaction(Isolation.DEFAULT,
+				() -> keys.stream().map((key) -> this.reader.methods.cachePut(totals, key, Load.of(() -> 1))).toList());
+		this.reader.flush();
+		assertThat(keys.stream().filter((key) -> totals.get(key) == null).count()).as("dropped entries").isZero();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void ownEvictionShouldOutdateATransactionOnlyWhileThatIsSuspended(boolean suspended) {
+		clear(CAFFEINE);
+		TransactionTemplate inner = new TransactionTemplate(
+				this.reader.context.getBean(PlatformTransactionManager.class));
+		inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		int second = this.reader.inTransaction(Isolation.REPEATABLE_READ, () -> {
+			this.reader.change(CAFFEINE, Way.CACHE_EVICT, 2);
+			inner.execute((status) -> this.reader.change(CAFFEINE, Way.CACHE_EVICT, 0));
+			int id = suspended ? 0 : 2;
+			this.reader.read(CAFFEINE, Read.CACHEABLE, id);
+			return this.reader.read(CAFFEINE, Read.CACHEABLE, id, Load.of(() -> -1));
+		});
+		assertThat(second).as("the cached version, or -1 for a miss").isEqualTo(suspended ? -1 : this.versions.read(2));
+	}
+
+	@ParameterizedTest
+	@MethodSource("reactiveStores")
+	void reactiveReadShouldNotBlockItsThreadBehindAnOutdatedLoad(Subject subject) {
+		clear(subject);
+		CompletableFuture<Integer> value;
+		try (HeldLoad slow = holdAndEvict(subject, Read.SYNC, 0)) {
+			Mono<Integer> row = Mono.fromSupplier(() -> this.versions.read(0));
+			CompletableFuture<CompletableFuture<Integer>> subscribed = CompletableFuture.supplyAsync(
+					() -> this.reader.methods.monoSync(this.reader.cache(subject), Versions.key(0), row).toFuture(),
+					Load.NEW_THREAD);
+			assertThat(subscribed).succeedsWithin(VersionedInstance.TIMEOUT);
+			value = subscribed.join();
+		}
+		assertThat(value).succeedsWithin(VersionedInstance.TIMEOUT).isEqualTo(this.versions.read(0));
 	}
 
 	@ParameterizedTest
@@ -330,6 +401,16 @@ class OutdatedLoadContractTests {
 		return this.reader.methods.cachePut(this.reader.cache(subject), Versions.key(id), update);
 	}
 
+	private Mono<Integer> putReactively(Subject subject, int id, Load update) {
+		return this.reader.methods.monoPut(this.reader.cache(subject), Versions.key(id),
+				Mono.fromFuture(update::start));
+	}
+
+	private <T> Mono<T> inReactiveTransaction(Mono<T> work) {
+		return TransactionalOperator.create(this.reader.context.getBean(ReactiveTransactionManager.class))
+			.transactional(work);
+	}
+
 	private HeldLoad hold(Subject subject, Read read, int id) {
 		return new HeldLoad(() -> this.versions.read(id), (load) -> this.reader.read(subject, read, id, load));
 	}
@@ -345,8 +426,7 @@ class OutdatedLoadContractTests {
 		Mono<Integer> row = this.versions.readReactively(id);
 		return row.then(afterSnapshot)
 			.then(Mono.defer(() -> this.reader.methods.mono(this.reader.cache(subject), Versions.key(id), row)))
-			.as(TransactionalOperator
-				.create(this.reader.context.getBean(ReactiveTransactionManager.class))::transactional)
+			.as(this::inReactiveTransaction)
 			.block(VersionedInstance.TIMEOUT);
 	}
 

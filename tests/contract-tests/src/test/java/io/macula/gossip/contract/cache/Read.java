@@ -112,6 +112,11 @@ enum Read {
 			return update.run();
 		}
 
+		@CachePut(key = "#key")
+		public Mono<Integer> monoPut(Cache cache, Object key, Mono<Integer> update) {
+			return update;
+		}
+
 	}
 
 }
