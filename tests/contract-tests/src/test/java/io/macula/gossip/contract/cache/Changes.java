@@ -87,7 +87,7 @@ public class Changes {
 	static void deliver(Cluster cluster, ApplicationContext sender, ApplicationContext receiver, Runnable change) {
 		Cache markers = receiver.getBean("markers", CacheManager.class).getCache("markers");
 		UUID marker = UUID.randomUUID();
-		markers.put(marker, "");
+		markers.get(marker, () -> "");
 		change.run();
 		if (Cluster.service(sender).isRunning()) {
 			sender.getBean(ClusterCaches.class).evictOnOthers("markers", marker);

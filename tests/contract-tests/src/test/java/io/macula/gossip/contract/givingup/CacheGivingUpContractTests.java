@@ -106,12 +106,16 @@ class CacheGivingUpContractTests {
 	void flushShouldBeReleasedWhileAnInstanceIsStuck(GivingUp way) {
 		Prices prices = plain.getBean(Prices.class);
 		CompletableFuture<String> load = prices.beginLoads();
-		Results.giveUp(way, prices.syncMono(new Sku("ink")));
+		CompletableFuture<Void> began = new CompletableFuture<>();
+		CompletableFuture<String> read = CompletableFuture.supplyAsync(() -> prices.blocking(new Sku("ink"), began),
+				(task) -> new Thread(task).start());
+		assertThat(began).succeedsWithin(Results.TIMEOUT);
 		ClusterCaches caches = direct.getBean(ClusterCaches.class);
 		caches.evict("prices", new Sku("ink"));
 		Results.giveUp(way, this.garbage.add(caches.flush()));
 		this.garbage.assertCollected();
 		load.complete("old");
+		assertThat(read).succeedsWithin(Results.TIMEOUT);
 		cluster.settle();
 		assertThat(caches.flush()).succeedsWithin(Results.TIMEOUT).isEqualTo(List.of());
 	}
@@ -232,6 +236,12 @@ class CacheGivingUpContractTests {
 		@Cacheable(cacheNames = "prices", sync = true)
 		CompletableFuture<String> syncFuture(Sku sku) {
 			return this.load.copy();
+		}
+
+		@Cacheable(cacheNames = "prices", key = "#p0", sync = true)
+		String blocking(Sku sku, CompletableFuture<Void> began) {
+			began.complete(null);
+			return this.load.join();
 		}
 
 		@Cacheable("prices")
