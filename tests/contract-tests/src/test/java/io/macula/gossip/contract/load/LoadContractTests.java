@@ -283,8 +283,8 @@ class LoadContractTests {
 	}
 
 	private static void fillCache(Instance instance) {
-		KEYS.forEach((key) -> instance.cache().put(key, "old"));
-		instance.cache().put("other", "current");
+		KEYS.forEach((key) -> instance.cache().putIfAbsent(key, "old"));
+		instance.cache().putIfAbsent("other", "current");
 	}
 
 	private List<CompletableFuture<PublishResult>> publishAndEvict() {

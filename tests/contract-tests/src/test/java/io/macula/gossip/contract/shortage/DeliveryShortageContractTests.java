@@ -45,7 +45,7 @@ class DeliveryShortageContractTests extends AbstractShortageContract {
 		ApplicationContext sender = start();
 		ApplicationContext receiver = limited(this::start);
 		Cache cache = receiver.getBean(CacheManager.class).getCache("prices");
-		cache.put("book", "old");
+		cache.putIfAbsent("book", "old");
 		this.shortage.beginWithout("gossip-broadcast");
 		publish(sender, "first");
 		publish(sender, "second");

@@ -72,11 +72,11 @@ class TransactionEndingContractTests extends AbstractTransactionContract {
 	void evictionShouldBeSentWhenTheTransactionEnds(Access access, Ending ending, CapturedOutput output) {
 		Shop shop = this.sender.getBean(Shop.class);
 		UUID key = UUID.randomUUID();
-		cache(this.receiver).put(key, "old");
+		cache(this.receiver).putIfAbsent(key, "old");
 		long before = Changes.sent(this.sender);
 		AtomicLong inside = new AtomicLong(-1);
 		Runnable meanwhile = () -> {
-			cache(this.sender).put(key, "old");
+			cache(this.sender).putIfAbsent(key, "old");
 			inside.set(Changes.sent(this.sender) - before);
 		};
 		run(access, ending, () -> {
@@ -146,7 +146,7 @@ class TransactionEndingContractTests extends AbstractTransactionContract {
 		this.database
 			.withR2dbc(Ending.COMMIT, this.sender.getBean(Shop.class).evictLater(key).then(Database.afterCommit(() -> {
 				this.cluster.settle();
-				caches.forEach((cache) -> cache.put(key, "old"));
+				caches.forEach((cache) -> cache.putIfAbsent(key, "old"));
 			})))
 			.block();
 		assertThat(this.database.takeRow()).isTrue();
