@@ -84,6 +84,9 @@ public final class BroadcastCaches implements BeanFactoryAware, SmartInitializin
 	/** Only {@code SpringApplication} makes a context ready. */
 	private volatile boolean becomesReady;
 
+	private volatile Runnable unwatch = () -> {
+	};
+
 	/**
 	 * Create an instance.
 	 * @param maxPause the longest pause of this process that takes the node down nowhere
@@ -120,6 +123,8 @@ public final class BroadcastCaches implements BeanFactoryAware, SmartInitializin
 			this.log.lease().configure(this.maxPause, () -> this.receiver.clearAll("this process was paused"));
 			long period = this.maxPause.toNanos() / RENEWALS_OF_A_LEASE;
 			this.timer.scheduleWithFixedDelay(this::tick, period, period, TimeUnit.NANOSECONDS);
+			// A pause can begin right after the first other instance has connected
+			this.unwatch = ServiceInternals.of(this.broadcast.cluster()).watchTrustedNodes(this::tick, this.timer);
 		}
 	}
 
@@ -274,6 +279,7 @@ public final class BroadcastCaches implements BeanFactoryAware, SmartInitializin
 
 	@Override
 	public void destroy() {
+		this.unwatch.run();
 		this.log.lease().end();
 		this.threads.shutDown(this.timer);
 		this.flushes.close();
