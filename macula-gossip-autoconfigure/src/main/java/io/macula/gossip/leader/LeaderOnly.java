@@ -33,8 +33,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * waits up to 5 s for the other candidates, and is held while this instance may be cut
  * off. A held call runs outside its caller's transaction. Up to 1,024 calls wait, and
  * dropped ones are logged. A waiting call is dropped if its node is up again. With a
- * fixed node name, that can be a new process, which should release its own work when it
- * starts.
+ * fixed node name, that can be a new process. Do not hand a lost node's work to another
+ * worker in such a call, because the node may only be frozen.
  * <p>
  * A listener is skipped for an event with the reason {@code STOPPED}, whose node may be
  * alive. Give it the event as its parameter. Otherwise it is also called for a node that
@@ -43,11 +43,14 @@ import org.springframework.aot.hint.annotation.Reflective;
  * itself. If a plain listener calls the method just after the leader's crash, the call
  * waits up to 3 seconds, but can still be lost.
  * <p>
- * No other call is passed on, so start-up fails for a broker listener, a request mapping
- * or a {@code @GossipHandler}. It also fails where the annotation would have no effect:
- * on a lifecycle callback such as {@code @PostConstruct}, on a method that
- * {@code GossipListener.onEvent} calls, and on a bean that an ordered
- * {@code BeanPostProcessor} needs. A standalone instance starts in these cases.
+ * No other call is passed on, so start-up fails for a broker listener, a request mapping,
+ * a {@code @GossipHandler}, a listener of a cluster event or a {@code @PhoenixListener}.
+ * It fails for a scheduled {@code @SchedulerLock} method in ShedLock's
+ * {@code PROXY_SCHEDULER} mode, where a follower can take the lock. It also fails where
+ * the annotation would have no effect: on a lifecycle callback such as
+ * {@code @PostConstruct}, on a method that {@code GossipListener.onEvent} calls, and on a
+ * bean that an ordered {@code BeanPostProcessor} needs. A standalone instance starts in
+ * these cases.
  * <p>
  * When the context closes, a running method gets
  * {@code spring.lifecycle.timeout-per-shutdown-phase}, up to 20 seconds. Connection
