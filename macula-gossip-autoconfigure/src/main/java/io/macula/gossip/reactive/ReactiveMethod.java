@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -98,16 +97,20 @@ public record ReactiveMethod(Method method, boolean suspending) {
 
 	/**
 	 * Return an interceptor's result that makes the call for each subscription.
-	 * @param begin returns whether to make the call; if not, the result is empty
-	 * @param start runs before a call, and returns the callback for its end, which takes
-	 * whether it was cancelled
-	 * @param call proceeds with the invocation
+	 * @param begin returns the call to make; without one, the result is empty
 	 * @param outcome takes whether a call has completed rather than failed
 	 */
-	public Object guard(BooleanSupplier begin, Supplier<Consumer<Boolean>> start, Call call,
-			Consumer<Boolean> outcome) {
-		return Publishers.guard(this.suspending ? Mono.class : this.method.getReturnType(), begin, start, call,
-				outcome);
+	public Object guard(Supplier<@Nullable Subscription> begin, Consumer<Boolean> outcome) {
+		return Publishers.guard(this.suspending ? Mono.class : this.method.getReturnType(), begin, outcome);
+	}
+
+	/**
+	 * The call for one subscription.
+	 *
+	 * @param end runs at its end, and takes whether it was cancelled
+	 * @param call proceeds with the invocation
+	 */
+	public record Subscription(Consumer<Boolean> end, Call call) {
 	}
 
 	/**
@@ -134,21 +137,21 @@ public record ReactiveMethod(Method method, boolean suspending) {
 			return toFlux(result).takeLast(1).next().toFuture();
 		}
 
-		static Object guard(Class<?> type, BooleanSupplier begin, Supplier<Consumer<Boolean>> start, Call call,
-				Consumer<Boolean> outcome) {
-			return convert(
-					Flux.defer(() -> begin.getAsBoolean() ? run(start, call).doOnComplete(() -> outcome.accept(true))
-						.doOnError((failure) -> outcome.accept(false)) : Flux.empty()),
-					type);
+		static Object guard(Class<?> type, Supplier<@Nullable Subscription> begin, Consumer<Boolean> outcome) {
+			return convert(Flux.defer(() -> {
+				Subscription subscription = begin.get();
+				return (subscription != null) ? run(subscription).doOnComplete(() -> outcome.accept(true))
+					.doOnError((failure) -> outcome.accept(false)) : Flux.empty();
+			}), type);
 		}
 
-		private static Flux<Object> run(Supplier<Consumer<Boolean>> start, Call call) {
+		private static Flux<Object> run(Subscription subscription) {
 			AtomicBoolean cancelled = new AtomicBoolean();
-			return Flux.using(start::get, (end) -> make(call), (end) -> end.accept(cancelled.get()))
+			return Flux.using(subscription::end, (end) -> make(subscription.call()), (end) -> end.accept(cancelled.get()))
 				.doOnCancel(() -> cancelled.set(true));
 		}
 
-		private static Flux<Object> make(Call call) {
+	private static Flux<Object> make(Call call) {
 			try {
 				return toFlux(call.make());
 			}

@@ -23,7 +23,6 @@ import io.macula.gossip.leader.election.IntegrationLeaderEvents;
 import io.macula.gossip.leader.election.LeaderShutdown;
 import io.macula.gossip.leader.election.LeadershipPublisher;
 import io.macula.gossip.leader.job.AdviceOrderPostProcessor;
-import io.macula.gossip.leader.job.JobScheduling;
 import io.macula.gossip.leader.job.LeaderOnlyPostProcessor;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.Standalone;
@@ -121,11 +120,6 @@ public final class GossipLeaderAutoConfiguration {
 		StartUpExitCode gossipStartUpTasks(LeaderOnlyPostProcessor jobs, GossipClusterService cluster,
 				ObjectProvider<ExitCodeExceptionMapper> mappers) {
 			return new StartUpExitCode(jobs, cluster, mappers);
-		}
-
-		@Bean
-		JobScheduling gossipJobScheduling(ApplicationContext context) {
-			return new JobScheduling(context.getAutowireCapableBeanFactory());
 		}
 
 		/**

@@ -11,7 +11,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 import io.macula.gossip.NodeName;
-import io.macula.gossip.leader.job.DeclaredJob;
+import io.macula.gossip.leader.gate.DeclaredJob;
+import io.macula.gossip.leader.gate.MissedRuns;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,7 @@ final class Candidate {
 
 	private final LongSupplier wallClock;
 
-	private final JobState jobs = new JobState();
+	private final JobState jobs;
 
 	private final LeaderConfirmations confirmations = new LeaderConfirmations();
 
@@ -81,13 +82,15 @@ final class Candidate {
 
 	private boolean settled;
 
-	private @Nullable Long firstSettledAt;
+	/** How often this instance has come to lead. */
+	private long term;
 
 	Candidate(ElectionSettings settings, Listeners listeners, Log logger, LongSupplier wallClock) {
 		this.settings = settings;
 		this.listeners = listeners;
 		this.logger = logger;
 		this.wallClock = wallClock;
+		this.jobs = new JobState(wallClock);
 		this.lostLeaders = new LostLeaders(logger);
 		this.cutOffCheck = new CutOffCheck(settings, logger);
 		this.minorityWait = new MinorityWait(settings.minorityWait(), logger, wallClock);
@@ -145,7 +148,10 @@ final class Candidate {
 		else {
 			this.lostLeaders.clear();
 		}
-		this.log.leaderIs((election != null) ? election.leader(now) : null);
+		NodeName leader = (election != null) ? election.leader(now) : null;
+		this.log.leaderIs(leader);
+		this.jobs.taskTimes()
+			.follow((election != null && leader != null) ? election.jobs().reportOf(leader) : null, this.wallClock.getAsLong());
 		if (view != null && election != null && active) {
 			this.warnings.check(election, view.cluster(), now);
 			this.missedRunTracker.check(election, now);
@@ -157,9 +163,7 @@ final class Candidate {
 		this.steppedAt = now;
 		this.settled = election != null && election.claim().hasTicket() && election.leader(now) != null
 				&& this.handover == null && !this.pauseCheck.isPending(now) && this.lostLeaders.isEmpty();
-		if (this.settled && this.firstSettledAt == null) {
-			this.firstSettledAt = now;
-		}
+		
 	}
 
 	/**
@@ -195,14 +199,6 @@ final class Candidate {
 	 */
 	boolean isStepDue(long now) {
 		return !this.settled || now - this.steppedAt >= SETTLED_STEP.toNanos();
-	}
-
-	/**
-	 * Return whether this instance's first election has yet to end, or has only just
-	 * ended. A scheduler's first call can be that late.
-	 */
-	boolean isStarting(long now) {
-		return this.firstSettledAt == null || now - this.firstSettledAt < this.settings.initialDelay().toNanos();
 	}
 
 	private Election elect(View view, boolean active, long now) {
@@ -244,12 +240,11 @@ final class Candidate {
 			this.handover = new Handover(before, now, this.listeners.publish(false));
 		}
 		if (leading != null && leading != before) {
+			this.term++;
 			this.missedRunTracker.granted(leading);
 			this.listeners.publish(true);
 		}
-		if (leading != null) {
-			this.missedRunTracker.takeOverJobs(leading, this.wallClock.getAsLong());
-		}
+		
 		if (this.handover != null && this.handover.tryEnd(this.listeners, this.jobs, this.logger, now)) {
 			this.handover = null;
 			this.handedOverAt = now;
@@ -318,46 +313,60 @@ final class Candidate {
 	/**
 	 * Begin a job if it may run here.
 	 * @param leading whether this instance leads, which a test may have decided
-	 * @param cron whether the call comes from a cron trigger
 	 */
-	boolean begin(String job, boolean leading, boolean cron, long now) {
-		long time = this.wallClock.getAsLong();
-		if (leading && this.granted != null) {
-			this.missedRunTracker.takeOverJobs(this.granted, time);
-		}
-		boolean repetition = cron && this.jobs.cronRuns().triggered(job, time);
-		if (!leading || repetition || runsElsewhere(job)) {
-			this.log.skipped(job, leading, repetition);
-			this.missedRunTracker.skipped(job, this.election, now, time);
+	boolean begin(String job, boolean leading) {
+		if (!leading || runsElsewhere(job)) {
+			this.log.skipped(job, leading, false);
+			this.missedRunTracker.skipped(job);
 			return false;
 		}
+		join(job);
+		return true;
+	}
+
+	/**
+	 * Begin a job, whoever leads.
+	 */
+	void join(String job) {
+		boolean first = !this.jobs.running().contains(job);
 		this.jobs.begin(job);
 		this.missedRunTracker.started(job);
 		if (this.election != null) {
 			this.election.jobStarted(job);
+			// Only an instance that does not lead reports its running jobs
+			reportIf(first && this.granted != this.election);
 		}
-		// After a crash, the successor knows the last run
-		reportIf(this.jobs.cronRuns().running(job, time));
-		return true;
+	}
+
+	void skippedRepetition(String job) {
+		this.log.skipped(job, true, true);
 	}
 
 	void end(String job) {
 		this.jobs.end(job);
-		this.jobs.cronRuns().running(job, this.wallClock.getAsLong());
 		if (this.election != null) {
 			this.election.jobEnded();
 		}
 	}
 
+	long term() {
+		return this.term;
+	}
+
+	void missed(MissedRuns runs) {
+		this.missedRunTracker.missed(runs, this.election != null && this.election.history().knowsAllRuns(),
+				this.wallClock.getAsLong());
+	}
+
 	void declare(DeclaredJob job) {
-		reportIf(this.jobs.declare(job, this.wallClock.getAsLong()));
+		reportIf(this.jobs.declare(job));
 	}
 
 	void declareOther(String method) {
 		reportIf(this.jobs.otherMethods().add(method));
 	}
 
-	private void reportIf(boolean changed) {
+	void reportIf(boolean changed) {
 		if (changed && this.election != null) {
 			this.election.renew();
 		}

@@ -4,8 +4,9 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-import io.macula.gossip.leader.job.DeclaredJob;
-import io.macula.gossip.leader.job.JobGate;
+import io.macula.gossip.leader.gate.DeclaredJob;
+import io.macula.gossip.leader.gate.JobGate;
+import io.macula.gossip.leader.gate.TaskLedger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,16 +39,35 @@ final class ElectionJobGate implements JobGate {
 	}
 
 	@Override
-	public boolean begin(String job, boolean cron) {
+	public boolean begin(String job) {
 		synchronized (this.runner) {
 			this.runner.awaitPauseCheck();
-			if (!this.candidate.begin(job, this.leader.getAsBoolean(), cron, this.loop.now())) {
+			if (!this.candidate.begin(job, this.leader.getAsBoolean())) {
 				return false;
 			}
 			this.runner.jobBegun(job);
 		}
 		this.runner.sendClaims();
 		return true;
+	}
+
+	@Override
+	public void join(String job) {
+		synchronized (this.runner) {
+			this.candidate.join(job);
+			this.runner.jobBegun(job);
+		}
+		this.runner.sendClaims();
+	}
+
+	@Override
+	public boolean leads() {
+		return this.leader.getAsBoolean();
+	}
+
+	@Override
+	public TaskLedger tasks() {
+		return new ElectionTaskLedger(this.runner, this.candidate, this.leader);
 	}
 
 	@Override
@@ -91,9 +111,11 @@ final class ElectionJobGate implements JobGate {
 	}
 
 	@Override
-	public boolean isStarting() {
+	public void awaitFirstElection() {
 		synchronized (this.runner) {
-			return this.loop.mayComeToLead() && this.candidate.isStarting(this.loop.now());
+			while (this.loop.awaitsFirstElection() && !Thread.currentThread().isInterrupted()) {
+				this.runner.awaitAnswers(() -> !this.loop.awaitsFirstElection());
+			}
 		}
 	}
 
@@ -157,13 +179,6 @@ final class ElectionJobGate implements JobGate {
 	public void declareOther(String method) {
 		synchronized (this.runner) {
 			this.candidate.declareOther(method);
-		}
-	}
-
-	@Override
-	public boolean wasStartedElsewhere(String job) {
-		synchronized (this.runner) {
-			return this.candidate.jobs().wasStartedElsewhere(job);
 		}
 	}
 

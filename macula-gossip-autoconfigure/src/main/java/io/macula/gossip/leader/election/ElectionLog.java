@@ -58,7 +58,7 @@ final class ElectionLog {
 		if (!leading) {
 			return "this instance is not the leader (leader: %s)".formatted(Objects.toString(this.leader, "none"));
 		}
-		return repetition ? "this cron run has already happened" : "a previous leader may still be running it";
+		return repetition ? "this run has already happened" : "a previous leader may still be running it";
 	}
 
 }

@@ -24,6 +24,8 @@ final class ElectionLoop {
 
 	private static final Duration FIRST_ELECTION = Duration.ofSeconds(30);
 
+	private static final Duration AFTER_JOINING = Duration.ofSeconds(1);
+
 	private final ElectionSettings settings;
 
 	private final ClusterState cluster;
@@ -42,6 +44,12 @@ final class ElectionLoop {
 	private Map<NodeName, Instant> links = Map.of();
 
 	private @Nullable Long awaitedSince;
+
+	private @Nullable Long firstWaitAt;
+
+	private @Nullable Long joinedAt;
+
+	private boolean firstElectionOver;
 
 	private boolean started;
 
@@ -138,6 +146,23 @@ final class ElectionLoop {
 		this.awaitedSince = since;
 		return this.cluster.read().ready()
 				&& now() - since < FIRST_ELECTION.plus(this.settings.initialDelay()).toNanos();
+	}
+
+	/**
+	 * Return whether a scheduler's call should wait, because this node is joining and knows
+	 * of no leader yet. The election ends just after the joining. The wait is limited, because
+	 * the application's start-up may be waiting for that call.
+	 */
+	boolean awaitsFirstElection() {
+		long now = now();
+		this.firstElectionOver |= !mayComeToLead() || leader() != null || this.closing;
+		if (this.firstElectionOver) {
+			return false;
+		}
+		this.firstWaitAt = Objects.requireNonNullElse(this.firstWaitAt, now);
+		this.firstElectionOver = now - this.firstWaitAt >= FIRST_ELECTION.toNanos()
+				|| (this.joinedAt != null && now - this.joinedAt >= AFTER_JOINING.toNanos());
+		return !this.firstElectionOver;
 	}
 
 	/**
@@ -253,6 +278,10 @@ final class ElectionLoop {
 		Election election = this.candidate.election();
 		this.outcome = new Outcome((election != null) ? election.leader(now) : null,
 				election != null && election.isLeader(now), now);
+		this.firstElectionOver |= this.outcome.leader() != null;
+		if (this.joinedAt == null && election != null && election.hasListened()) {
+			this.joinedAt = now;
+		}
 	}
 
 	private Map<NodeName, Instant> instancesAmong(List<GossipNode> nodes) {

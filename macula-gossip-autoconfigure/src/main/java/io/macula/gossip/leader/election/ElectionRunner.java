@@ -27,8 +27,8 @@ import io.macula.gossip.etf.Term;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
+import io.macula.gossip.leader.gate.JobGate;
 import io.macula.gossip.leader.job.JobCalls;
-import io.macula.gossip.leader.job.JobGate;
 import io.macula.gossip.leader.job.StopLog;
 import io.macula.gossip.support.ListenerWatch;
 import io.macula.gossip.support.Mocks;
@@ -76,7 +76,7 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 
 	private volatile boolean started;
 
-	private volatile Runnable whileLeading = () -> {
+	private volatile Runnable afterStep = () -> {
 	};
 
 	ElectionRunner(Leadership source, GossipClusterService cluster, ElectionSettings settings,
@@ -143,8 +143,8 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 	}
 
 	@Override
-	public JobGate jobGate(Leadership leadership, Runnable whileLeading) {
-		this.whileLeading = whileLeading;
+	public JobGate jobGate(Leadership leadership, Runnable afterStep) {
+		this.afterStep = afterStep;
 		return new ElectionJobGate(this, this.loop, leadership::isLeader);
 	}
 
@@ -359,9 +359,7 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 
 	private void act() {
 		sendClaims();
-		if (this.loop.wasElected()) {
-			this.whileLeading.run();
-		}
+		this.afterStep.run();
 	}
 
 	@Override

@@ -7,7 +7,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.Internal;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.leader.Leadership;
-import io.macula.gossip.leader.job.JobGate;
+import io.macula.gossip.leader.gate.JobGate;
 import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
 
@@ -81,8 +81,8 @@ public final class GossipLeadership
 	}
 
 	@Override
-	public JobGate jobGate(Runnable whileLeading) {
-		return this.runner.jobGate(this, whileLeading);
+	public JobGate jobGate(Runnable afterStep) {
+		return this.runner.jobGate(this, afterStep);
 	}
 
 	@Override

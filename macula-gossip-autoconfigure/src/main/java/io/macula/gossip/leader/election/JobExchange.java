@@ -31,7 +31,7 @@ final class JobExchange {
 	 */
 	JobReport reportFor(Peer peer, boolean leader) {
 		return new JobReport(peer.startedJobs, leader ? Set.of() : this.jobs.running(), this.jobs.inventory(),
-				this.jobs.isHoldingCalls());
+				this.jobs.isHoldingCalls(), this.jobs.taskTimes().report());
 	}
 
 	/**
@@ -53,7 +53,8 @@ final class JobExchange {
 		if (peer.isNews(claim) && (peer.claim == null || peer.claim.jobs().running().isEmpty())) {
 			peer.runningSince = now;
 		}
-		this.jobs.received(claim.jobs());
+		peer.hasLed |= claim.leading();
+		this.jobs.received(claim.jobs(), peer.hasLed);
 	}
 
 	/**
@@ -103,11 +104,11 @@ final class JobExchange {
 	}
 
 	/**
-	 * Return the jobs of another candidate, or {@code null} if they are not known.
+	 * Return the last report of another candidate, or {@code null} if there is none.
 	 */
-	@Nullable JobInventory inventoryOf(NodeName node) {
+	@Nullable JobReport reportOf(NodeName node) {
 		Peer peer = this.peers.get(node);
-		return (peer != null && peer.claim != null) ? peer.claim.jobs().inventory() : null;
+		return (peer != null && peer.claim != null) ? peer.claim.jobs() : null;
 	}
 
 }

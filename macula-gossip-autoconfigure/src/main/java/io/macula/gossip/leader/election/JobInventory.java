@@ -1,25 +1,20 @@
 package io.macula.gossip.leader.election;
 
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
 import io.macula.gossip.etf.BinaryTerm;
-import io.macula.gossip.etf.IntegerTerm;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
-import io.macula.gossip.leader.job.CronSchedule;
-import io.macula.gossip.leader.job.DeclaredJob;
+import io.macula.gossip.leader.gate.DeclaredJob;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The jobs that an instance has.
  *
  * @param jobs the names of its {@linkplain DeclaredJob declared jobs}
- * @param cronRuns for each of its {@linkplain CronSchedule#key() schedules}, the time up
- * to which the runs are accounted for, in milliseconds since the epoch; until then, the
- * negated time since which the schedule is known
+ * @param cronRuns the times of {@link BaselineCronRuns}
  * @param otherMethods the names of its other {@code @LeaderOnly} methods, such as
  * listeners and those that a scheduler's task calls
  */
@@ -43,11 +38,7 @@ record JobInventory(Set<String> jobs, Map<String, Long> cronRuns, Set<String> ot
 	}
 
 	Term toTerm() {
-		return TupleTerm.of(UNUSED, JobReport.toTerm(this.jobs),
-				ListTerm.of(this.cronRuns.entrySet()
-					.stream()
-					.<Term>map((run) -> TupleTerm.of(BinaryTerm.ofUtf8(run.getKey()), IntegerTerm.of(run.getValue())))
-					.toList()),
+		return TupleTerm.of(UNUSED, JobReport.toTerm(this.jobs), JobReport.timesToTerm(this.cronRuns),
 				JobReport.toTerm(this.otherMethods));
 	}
 
@@ -55,14 +46,7 @@ record JobInventory(Set<String> jobs, Map<String, Long> cronRuns, Set<String> ot
 		if (!(term instanceof TupleTerm tuple && tuple.size() >= 4 && tuple.get(2) instanceof ListTerm runs)) {
 			return null;
 		}
-		Map<String, Long> cronRuns = new HashMap<>();
-		runs.elements().stream().limit(JobReport.MAX_JOBS).forEach((run) -> {
-			if (run instanceof TupleTerm pair && pair.size() == 2 && pair.get(0) instanceof BinaryTerm key
-					&& pair.get(1) instanceof IntegerTerm time && time.isLong()) {
-				cronRuns.put(String.valueOf(key.utf8()), time.longValue());
-			}
-		});
-		return new JobInventory(JobReport.names(tuple.get(1)), cronRuns, JobReport.names(tuple.get(3)));
+		return new JobInventory(JobReport.names(tuple.get(1)), JobReport.times(runs), JobReport.names(tuple.get(3)));
 	}
 
 }

@@ -1,5 +1,6 @@
 package io.macula.gossip.leader.election;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -7,6 +8,7 @@ import java.util.stream.Collectors;
 
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.BinaryTerm;
+import io.macula.gossip.etf.IntegerTerm;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
@@ -15,16 +17,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a candidate reports of its jobs to one other candidate.
  *
- * @param started the jobs that it has started since the two were linked
+ * @param started the jobs and periodic tasks that it has started since the two were linked
  * @param running the jobs that it still runs although it no longer leads
  * @param inventory its jobs
  * @param holdingCalls whether it holds its calls for silent nodes, because it may be cut
  * off
+ * @param dueTimes for each of its tasks with a trigger, the last due time that is accounted
+ * for; {@code null} from an instance of the baseline
  */
-record JobReport(Set<String> started, Set<String> running, JobInventory inventory, boolean holdingCalls) {
+record JobReport(Set<String> started, Set<String> running, JobInventory inventory, boolean holdingCalls, @Nullable Map<String, Long> dueTimes) {
 
-	static final JobReport EMPTY = new JobReport(Set.of(), Set.of(), new JobInventory(Set.of(), Map.of(), Set.of()),
-			false);
+	static final JobReport EMPTY = new JobReport(Set.of(), Set.of(), new JobInventory(Set.of(), Map.of(), Set.of()), false, Map.of());
 
 	/**
 	 * Maximum number of jobs that are read from other nodes.
@@ -38,7 +41,7 @@ record JobReport(Set<String> started, Set<String> running, JobInventory inventor
 
 	Term toTerm() {
 		return TupleTerm.of(toTerm(this.started), toTerm(this.running), this.inventory.toTerm(),
-				Term.of(this.holdingCalls));
+				Term.of(this.holdingCalls), timesToTerm(Objects.requireNonNull(this.dueTimes)));
 	}
 
 	static Term toTerm(Set<String> jobs) {
@@ -52,8 +55,27 @@ record JobReport(Set<String> started, Set<String> running, JobInventory inventor
 		JobInventory inventory = JobInventory.read(tuple.get(2));
 		// The baseline sends three elements
 		boolean holdingCalls = tuple.size() > 3 && AtomTerm.TRUE.equals(tuple.get(3));
-		return (inventory != null) ? new JobReport(names(tuple.get(0)), names(tuple.get(1)), inventory, holdingCalls)
-				: null;
+		return (inventory != null) ? new JobReport(names(tuple.get(0)), names(tuple.get(1)), inventory, holdingCalls, (tuple.size() > 4) ? times(tuple.get(4)) : null) : null;
+	}
+
+	static Term timesToTerm(Map<String, Long> times) {
+		return ListTerm.of(times.entrySet()
+			.stream()
+			.<Term>map((time) -> TupleTerm.of(BinaryTerm.ofUtf8(time.getKey()), IntegerTerm.of(time.getValue())))
+			.toList());
+	}
+
+	static Map<String, Long> times(Term term) {
+		Map<String, Long> times = new HashMap<>();
+		if (term instanceof ListTerm list) {
+			list.elements().stream().limit(MAX_JOBS).forEach((entry) -> {
+				if (entry instanceof TupleTerm pair && pair.size() == 2 && pair.get(0) instanceof BinaryTerm key
+						&& pair.get(1) instanceof IntegerTerm time && time.isLong()) {
+					times.put(String.valueOf(key.utf8()), time.longValue());
+				}
+			});
+		}
+		return times;
 	}
 
 	static Set<String> names(Term term) {

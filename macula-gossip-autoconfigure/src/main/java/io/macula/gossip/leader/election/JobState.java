@@ -5,8 +5,9 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
-import io.macula.gossip.leader.job.DeclaredJob;
+import io.macula.gossip.leader.gate.DeclaredJob;
 
 /**
  * The jobs that this instance has, those that it is running, and those that another
@@ -26,15 +27,22 @@ final class JobState {
 	/** When an instance left while it was still running each job. */
 	private final Map<String, Long> leftRunning = new HashMap<>();
 
-	private final CronRuns cronRuns = new CronRuns();
+	private final Set<String> startedByTheBaseline = new HashSet<>();
+
+	private final TaskTimes taskTimes = new TaskTimes();
+
+	private final LongSupplier wallClock;
 
 	private boolean holdingCalls;
+
+	JobState(LongSupplier wallClock) {
+		this.wallClock = wallClock;
+	}
 
 	/**
 	 * Add a job, and return whether that changed anything.
 	 */
-	boolean declare(DeclaredJob job, long wallTime) {
-		this.cronRuns.declare(job, wallTime);
+	boolean declare(DeclaredJob job) {
 		return !job.equals(this.declared.put(job.name(), job));
 	}
 
@@ -46,12 +54,12 @@ final class JobState {
 		return this.otherMethods;
 	}
 
-	CronRuns cronRuns() {
-		return this.cronRuns;
+	TaskTimes taskTimes() {
+		return this.taskTimes;
 	}
 
 	JobInventory inventory() {
-		return new JobInventory(this.declared.keySet(), this.cronRuns.report(), this.otherMethods);
+		return new JobInventory(this.declared.keySet(), this.taskTimes.reportForBaseline(), this.otherMethods);
 	}
 
 	void begin(String job) {
@@ -96,11 +104,25 @@ final class JobState {
 		return changed;
 	}
 
-	void received(JobReport report) {
-		this.cronRuns.merge(report.inventory().cronRuns());
+	/**
+	 * Take another instance's report.
+	 * @param hasLed whether it has led since it linked
+	 */
+	void received(JobReport report, boolean hasLed) {
+		this.taskTimes.merge(report, hasLed, this.wallClock.getAsLong());
 		if (this.startedElsewhere.size() < JobReport.MAX_JOBS) {
 			this.startedElsewhere.addAll(report.started());
+			if (report.dueTimes() == null) {
+				this.startedByTheBaseline.addAll(report.started());
+			}
 		}
+	}
+
+	/**
+	 * Read for one release: the baseline reports its jobs, and not their tasks.
+	 */
+	boolean wasStartedByTheBaseline(String job) {
+		return this.startedByTheBaseline.contains(job);
 	}
 
 	boolean wasStartedElsewhere(String job) {

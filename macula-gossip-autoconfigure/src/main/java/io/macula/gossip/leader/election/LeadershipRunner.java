@@ -7,7 +7,7 @@ import java.util.Optional;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.leader.Leadership;
-import io.macula.gossip.leader.job.JobGate;
+import io.macula.gossip.leader.gate.JobGate;
 
 import org.springframework.context.ApplicationContext;
 
@@ -46,7 +46,7 @@ interface LeadershipRunner {
 	default void observe(ApplicationContext context) {
 	}
 
-	JobGate jobGate(Leadership leadership, Runnable whileLeading);
+	JobGate jobGate(Leadership leadership, Runnable afterStep);
 
 	void start();
 

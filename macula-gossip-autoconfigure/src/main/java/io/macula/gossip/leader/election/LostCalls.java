@@ -79,11 +79,11 @@ final class LostCalls {
 		if (this.jobs.declared().containsKey(job) || this.startedHere.contains(job)
 				|| this.jobs.wasStartedElsewhere(job)) {
 			this.logger
-				.info(message + "If each run matters, use @Scheduled with cron, whose missed runs are reported.");
+				.info(message + "If each run matters, use @Scheduled or a SchedulingConfigurer, whose skipped runs start late.");
 		}
 		else {
 			this.logger.warn(message
-					+ "Declare a job with @Scheduled, whose first run waits for a leader. Start other work from a LeadershipGrantedEvent.");
+					+ "Declare a job with @Scheduled or a SchedulingConfigurer, whose skipped runs start late. Start other work from a LeadershipGrantedEvent.");
 		}
 	}
 

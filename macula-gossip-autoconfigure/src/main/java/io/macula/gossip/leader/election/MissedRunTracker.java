@@ -1,20 +1,20 @@
 package io.macula.gossip.leader.election;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 
 import io.macula.gossip.NodeName;
-import io.macula.gossip.leader.job.DeclaredJob;
+import io.macula.gossip.leader.gate.DeclaredJob;
+import io.macula.gossip.leader.gate.MissedRuns;
 import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the starts, skips and takeovers of jobs, and reports the runs that happen on no
- * instance. It keeps {@link CronRuns} up to date, which also prevents repeated cron runs.
+ * Reports the runs and calls that happen on no instance, and a leader that lacks jobs.
  * It is updated under the election's lock, and read on any thread.
  */
 final class MissedRunTracker {
@@ -24,7 +24,8 @@ final class MissedRunTracker {
 	/** A deployment keeps changing the candidates, which restarts this time. */
 	private static final Duration DEPLOYMENT = Duration.ofMinutes(10);
 
-	private static final Duration FREQUENT = Duration.ofMinutes(1);
+	/** A busy scheduler tends to stay busy, so its further reports are no warnings. */
+	private static final Duration BUSY_WARNINGS = Duration.ofHours(1);
 
 	private final JobState jobs;
 
@@ -36,10 +37,7 @@ final class MissedRunTracker {
 
 	private final Map<String, Boolean> startUpTasksRun = new TreeMap<>();
 
-	/**
-	 * The jobs that this leader has yet to take over, each with the node that runs it.
-	 */
-	private final Map<String, NodeName> inherited = new TreeMap<>();
+	private final Map<String, Long> warnedOfBusyScheduler = new HashMap<>();
 
 	/** Whether there has been a leader in a cluster of several candidates. */
 	private boolean hadLeader;
@@ -48,6 +46,8 @@ final class MissedRunTracker {
 	 * Whether this instance has neither seen a leader nor waited for one after joining.
 	 */
 	private boolean starting = true;
+
+	private boolean hasLed;
 
 	private List<Object> situation = List.of();
 
@@ -82,21 +82,11 @@ final class MissedRunTracker {
 		this.lostCalls.add(job, shared, now);
 	}
 
-	void skipped(String job, @Nullable Election election, long now, long wallTime) {
+	void skipped(String job) {
 		DeclaredJob declared = this.jobs.declared().get(job);
 		if (declared != null && declared.startUpTask()) {
 			this.startUpTasksRun.putIfAbsent(job, false);
 		}
-		NodeName leader = (election != null) ? election.leader(now) : null;
-		if (election != null && election.isLeader(now)) {
-			// After a partition, a second leader may have started the job
-			this.inherited.putIfAbsent(job, election.self());
-		}
-		boolean linked = election != null && leader != null && election.peers().contains(leader);
-		JobInventory inventory = (election != null && leader != null) ? election.jobs().inventoryOf(leader) : null;
-		this.jobs.cronRuns()
-			.skipped(job, (schedule) -> linked && (inventory == null || !inventory.cronRuns().containsKey(schedule)),
-					wallTime);
 	}
 
 	/**
@@ -110,11 +100,11 @@ final class MissedRunTracker {
 		NodeName leader = election.leader(now);
 		this.starting &= (leader == null || leader.equals(election.self())) && !election.lacksCandidates();
 		this.hadLeader |= leader != null && !election.peers().isEmpty();
-		JobInventory inventory = (leader != null) ? election.jobs().inventoryOf(leader) : null;
+		JobReport report = (leader != null) ? election.jobs().reportOf(leader) : null;
 		List<String> lacking = this.jobs.declared()
 			.keySet()
 			.stream()
-			.filter((job) -> inventory != null && !inventory.jobs().contains(job))
+			.filter((job) -> report != null && !report.inventory().jobs().contains(job))
 			.toList();
 		List<Object> situation = List.of(lacking, election.peers());
 		if (!situation.equals(this.situation)) {
@@ -149,7 +139,8 @@ final class MissedRunTracker {
 	 * This instance has become the leader, and has started no job yet.
 	 */
 	void granted(Election election) {
-		this.jobs.declared().keySet().forEach((job) -> this.inherited.put(job, election.self()));
+		this.starting &= !this.hasLed;
+		this.hasLed = true;
 		if (!election.jobs().unknownJobs().isEmpty()) {
 			this.logger.warn(
 					"Taking over leadership although a previous leader still runs the @LeaderOnly methods %s. If this instance has them under another name, they may run side by side."
@@ -158,33 +149,20 @@ final class MissedRunTracker {
 	}
 
 	/**
-	 * Report the missed runs of each job, as soon as no previous leader runs it.
+	 * Report runs that happened nowhere.
+	 * @param certain whether no other candidate can have made them
 	 */
-	void takeOverJobs(Election election, long wallTime) {
-		for (String job : List.copyOf(this.inherited.keySet())) {
-			NodeName runner = election.jobs().runnerOf(job);
-			// The runs that are due while its process may live on count as missed
-			if (runner == null && this.jobs.wasLeftRunning(job)) {
-				runner = election.self();
-			}
-			NodeName previous = (runner != null) ? this.inherited.put(job, runner) : this.inherited.remove(job);
-			// A node that has left cannot report the end of its run
-			if (this.jobs.running().contains(job)
-					|| !(election.self().equals(previous) || election.peers().contains(previous))) {
-				this.jobs.cronRuns().running(job, wallTime);
-			}
-			if (runner == null) {
-				this.jobs.cronRuns().takeOver(job, wallTime).forEach((missed) -> report(missed, election));
-			}
-		}
-		this.starting = false;
-	}
-
-	private void report(CronRuns.Missed missed, Election election) {
-		this.missedRuns.add(missed.count());
-		String message = describe(missed, election.history().knowsAllRuns());
-		// Such a job falls into the first election of most starts
-		if (this.starting && !missed.schedule().next(missed.last()).isAfter(missed.last().plus(FREQUENT))) {
+	void missed(MissedRuns runs, boolean certain, long wallTime) {
+		this.missedRuns.add(runs.count());
+		String message = switch (runs.cause()) {
+			case FAILOVER -> describe(runs, certain)
+					+ ". Only the latest run starts late, within ten minutes: start the others yourself if they are needed.";
+			case BUSY_SCHEDULER -> describe(runs, true)
+					+ ", because the scheduler had no free thread or the process was paused. For long jobs, raise spring.task.scheduling.pool.size.";
+			case ABANDONED -> describe(runs, false)
+					+ ". This instance stopped or lost the lead just before it: start it yourself if it is needed.";
+		};
+		if (isRoutine(runs, wallTime)) {
 			this.logger.info(message);
 		}
 		else {
@@ -192,13 +170,25 @@ final class MissedRunTracker {
 		}
 	}
 
-	private static String describe(CronRuns.Missed missed, boolean certain) {
-		String job = missed.schedule().job();
-		String runs = (missed.count() > 1)
-				? "%d runs of %s, due from %s to %s, %s".formatted(missed.count(), job, missed.first(), missed.last(),
-						certain ? "were" : "may have been")
-				: "The run of %s, due at %s, %s".formatted(job, missed.first(), certain ? "was" : "may have been");
-		return runs + " missed. A cron job gets no catch-up run: start it yourself if it is needed.";
+	private boolean isRoutine(MissedRuns runs, long wallTime) {
+		if (runs.cause() != MissedRuns.Cause.BUSY_SCHEDULER) {
+			// A frequent job falls into the first election of most starts
+			return this.starting && runs.frequent();
+		}
+		Long warnedAt = this.warnedOfBusyScheduler.get(runs.job());
+		boolean recent = warnedAt != null && wallTime - warnedAt < BUSY_WARNINGS.toMillis();
+		if (!recent) {
+			this.warnedOfBusyScheduler.put(runs.job(), wallTime);
+		}
+		return recent;
+	}
+
+	private static String describe(MissedRuns runs, boolean certain) {
+		return (runs.count() > 1)
+				? "%d runs of %s, due from %s to %s, %s missed".formatted(runs.count(), runs.job(), runs.first(),
+						runs.last(), certain ? "were" : "may have been")
+				: "The run of %s, due at %s, %s missed".formatted(runs.job(), runs.first(),
+						certain ? "was" : "may have been");
 	}
 
 	/**

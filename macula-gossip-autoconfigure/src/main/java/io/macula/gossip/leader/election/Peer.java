@@ -36,6 +36,8 @@ final class Peer {
 
 	boolean hasFollowed;
 
+	boolean hasLed;
+
 	boolean hasQueued;
 
 	/** Whether its last claim said that it leads, while this node did. */

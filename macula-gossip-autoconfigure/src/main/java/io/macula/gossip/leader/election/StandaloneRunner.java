@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.leader.Leadership;
-import io.macula.gossip.leader.job.JobGate;
+import io.macula.gossip.leader.gate.JobGate;
 import io.macula.gossip.support.ListenerWatch;
 import io.macula.gossip.support.ServiceInternals;
 
@@ -67,7 +67,7 @@ final class StandaloneRunner implements LeadershipRunner {
 	 * it. A test may have stubbed the bean's answer.
 	 */
 	@Override
-	public JobGate jobGate(Leadership leadership, Runnable whileLeading) {
+	public JobGate jobGate(Leadership leadership, Runnable afterStep) {
 		return (job) -> {
 			synchronized (this) {
 				return leadership.isLeader() || (this.candidate && !this.leading);

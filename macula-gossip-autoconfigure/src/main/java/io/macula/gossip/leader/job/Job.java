@@ -1,54 +1,53 @@
 package io.macula.gossip.leader.job;
 
 import java.lang.reflect.Method;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.leader.gate.DeclaredJob;
 import io.macula.gossip.reactive.ReactiveMethod;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
- * Identifies one {@link LeaderOnly} method of one bean across the instances. It also
- * tracks whether its catch-up run is in progress, so that no regular call runs beside
- * that. Thread-safe.
+ * One {@link LeaderOnly} method of one bean. Immutable, and equal only to itself, because
+ * a prototype's beans have the same name.
  */
 public final class Job {
 
 	private final String name;
 
-	private final @Nullable FirstRun firstRun;
+	private final Triggers triggers;
 
 	private final @Nullable ReactiveMethod reactive;
 
 	private final @Nullable ListenerMethod listener;
 
-	private boolean async;
-
-	private CatchingUp catchingUp = CatchingUp.NO;
+	private final boolean async;
 
 	Job(String bean, Method method, ConfigurableListableBeanFactory beans) {
-		this(Stream.of(method.getParameterTypes())
+		this.name = Stream.of(method.getParameterTypes())
 			.limit(ReactiveMethod.parameterCount(method))
 			.map(Class::getSimpleName)
-			.collect(Collectors.joining(",", bean + "." + method.getName() + "(", ")")),
-				FirstRun.of(method, beans).orElse(null), ReactiveMethod.of(method).orElse(null),
-				ListenerMethod.of(method));
+			.collect(Collectors.joining(",", bean + "." + method.getName() + "(", ")"));
+		this.triggers = Triggers.of(method, beans);
+		this.reactive = ReactiveMethod.of(method).orElse(null);
+		this.listener = ListenerMethod.of(method);
 		this.async = ListenerMethod.isAsync(method);
 	}
 
-	public Job(String name, @Nullable FirstRun firstRun, @Nullable ReactiveMethod reactive,
-			@Nullable ListenerMethod listener) {
-		this.listener = listener;
+	/**
+	 * Describe a plain method that is no listener.
+	 */
+	public Job(String name, Triggers triggers) {
 		this.name = name;
-		this.firstRun = firstRun;
-		this.reactive = reactive;
-	}
-
-	@Nullable ReactiveMethod reactive() {
-		return this.reactive;
+		this.triggers = triggers;
+		this.reactive = null;
+		this.listener = null;
+		this.async = false;
 	}
 
 	/**
@@ -58,19 +57,16 @@ public final class Job {
 		return this.name;
 	}
 
-	/**
-	 * Return how its first run is caught up, or {@code null} if it is not.
-	 */
-	@Nullable FirstRun firstRun() {
-		return this.firstRun;
+	Triggers triggers() {
+		return this.triggers;
+	}
+
+	@Nullable ReactiveMethod reactive() {
+		return this.reactive;
 	}
 
 	@Nullable ListenerMethod listener() {
 		return this.listener;
-	}
-
-	boolean isStartUpTask() {
-		return this.firstRun != null && !this.firstRun.recurring();
 	}
 
 	boolean isAsync() {
@@ -78,49 +74,12 @@ public final class Job {
 	}
 
 	/**
-	 * Return whether a call is the start-up task, and not a cron run of the same method.
+	 * Describe this job for the other instances, unless only the application calls it.
 	 */
-	boolean isStartUpRun(Caller caller) {
-		return isStartUpTask() && !isCronRun(caller);
-	}
-
-	/**
-	 * A method with a period as well has triggers that cannot be told apart.
-	 */
-	boolean isCronRun(Caller caller) {
-		return caller == Caller.TRIGGER && (this.firstRun == null || !this.firstRun.scheduled());
-	}
-
-	/**
-	 * The next call stands for the first run.
-	 */
-	synchronized void beginCatchingUp() {
-		this.catchingUp = CatchingUp.CALLING;
-	}
-
-	/**
-	 * Return whether a regular call may proceed. None does beside a catch-up run.
-	 */
-	synchronized boolean admit() {
-		if (this.catchingUp == CatchingUp.CALLING) {
-			this.catchingUp = CatchingUp.RUNNING;
-			return true;
-		}
-		return this.catchingUp == CatchingUp.NO;
-	}
-
-	synchronized boolean isCatchingUp() {
-		return this.catchingUp == CatchingUp.RUNNING;
-	}
-
-	synchronized void endCatchingUp() {
-		this.catchingUp = CatchingUp.NO;
-	}
-
-	private enum CatchingUp {
-
-		NO, CALLING, RUNNING
-
+	public Optional<DeclaredJob> declaration() {
+		boolean startUpTask = this.triggers.startUpCall() || this.triggers.once();
+		return (startUpTask || this.triggers.recurring()) ? Optional.of(new DeclaredJob(this.name, startUpTask))
+				: Optional.empty();
 	}
 
 }

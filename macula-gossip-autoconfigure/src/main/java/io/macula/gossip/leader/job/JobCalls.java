@@ -1,13 +1,10 @@
 package io.macula.gossip.leader.job;
 
-import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
-import java.util.stream.Stream;
 
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
@@ -15,10 +12,11 @@ import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.leader.gate.JobGate;
+import io.macula.gossip.leader.task.TaskRun;
 import io.macula.gossip.reactive.ReactiveMethod;
 import io.macula.gossip.support.LogText;
 import io.macula.gossip.support.ServiceInternals;
-import io.macula.gossip.support.Standalone;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +26,6 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.ReflectionUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Makes, skips and repeats Spring's calls of {@link LeaderOnly} methods, as
@@ -38,16 +35,11 @@ public final class JobCalls {
 
 	private static final Log logger = LogFactory.getLog(Leadership.class);
 
-	private final Supplier<JobScheduling> scheduling;
+	private final OwnedThreads threads = new OwnedThreads();
 
-	private final JobScheduling defaultScheduling;
+	private final ThreadPoolExecutor startUp = this.threads.pool("gossip-leader-start-up-", 1, Integer.MAX_VALUE);
 
-	private final CatchUpExecutor catchUps;
-
-	private final OwnedThreads listenerThreads = new OwnedThreads();
-
-	private final ThreadPoolExecutor listeners = this.listenerThreads.elastic("gossip-leader-listeners-",
-			Integer.MAX_VALUE);
+	private final ThreadPoolExecutor listeners = this.threads.elastic("gossip-leader-listeners-", Integer.MAX_VALUE);
 
 	private final RunningJobs running;
 
@@ -67,33 +59,19 @@ public final class JobCalls {
 		this.statistics = statistics;
 		BeanFactory beans = context.getBeanFactory();
 		this.context = context;
-		this.defaultScheduling = new JobScheduling(beans);
-		this.scheduling = SingletonSupplier
-			.of(() -> beans.getBeanProvider(JobScheduling.class).getIfUnique(() -> this.defaultScheduling));
-		this.catchUps = new CatchUpExecutor(this.scheduling);
-		this.jobs = new LeaderJobs((catchUp) -> JobGate.of(beans.getBean(Leadership.class), () -> {
-			this.catchUps.keepLostTasks();
-			catchUp.run();
-		}), this.catchUps::execute, new RetryingExecutor(this.listeners), logger);
-		// Only SpringApplication makes a context ready, without which it never leads
+		this.jobs = new LeaderJobs((afterStep) -> JobGate.of(beans.getBean(Leadership.class), afterStep),
+				new RetryingExecutor(this.startUp), new RetryingExecutor(this.listeners), System::nanoTime, logger);
+
+	// Only SpringApplication makes a context ready, without which it never leads
 		boolean application = context.containsLocalBean("springApplicationArguments");
 		this.keepAlive = new KeepAlive(() -> application && this.jobs.owesStartUpTasks(), exitCodes);
 		// Calls that remain at shutdown are reported
 		this.listeners.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+		this.startUp.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
 	}
 
 	LeaderJobs jobs() {
 		return this.jobs;
-	}
-
-	void declare(DeclaredJob job) {
-		if (!Standalone.isRequested(this.context.getEnvironment())
-				&& job.schedules().stream().anyMatch((schedule) -> schedule.scheduler() != null)) {
-			this.scheduling.get().zones().apply(job, this.jobs::declare);
-		}
-		else {
-			this.jobs.declare(job);
-		}
 	}
 
 	void declareOther(String method) {
@@ -104,115 +82,137 @@ public final class JobCalls {
 
 	@Nullable Object invoke(Job job, ProxyMethodInvocation call) throws Throwable {
 		Caller caller = Caller.of(call);
-		ListenerMethod listener = job.listener();
-		NodeDown down = (listener != null && caller == Caller.CLUSTER) ? listener.departureIn(call.getArguments())
-				: null;
-		if (Caller.eventOf(call) instanceof NodeDownEvent event && isNoLoss(event)
-				&& (down != null || this.jobs.isElectedIn(event.getCluster()))) {
-			return invoke(job, caller, call, () -> {
+		if (isForNoLoss(job, caller, call)) {
+			return invoke(job, caller, call, (subscriber) -> {
 				this.jobs.skipForNoLoss(job);
 				return false;
 			});
 		}
-		if (Caller.eventOf(call) instanceof NodeDownEvent event && event.getReason() == NodeDownReason.UNRESPONSIVE
-				&& (down != null || (this.jobs.isElectedIn(event.getCluster()) && !JobFrame.isActive()))) {
-			return invokeOrHold(job, caller, call, this.jobs.unlessCutOff(job, event));
-		}
+		NodeDown down = departureToHoldFor(job, caller, call);
 		if (down != null) {
-			return invokeOrHold(job, caller, call, down);
+			return invoke(job, caller, call,
+					(subscriber) -> this.jobs.begin(job, down, job.listener() != null, () -> resume(job, caller, call)));
 		}
-		if (job.reactive() == null && Caller.isMembershipListener(call)) {
+		if (job.reactive() == null && caller.delivering()) {
 			this.jobs.awaitLostLeader();
 		}
-		return invoke(job, caller, call, () -> begin(job, caller, call));
+		return invoke(job, caller, call, (subscriber) -> begin(job, subscriber, call));
+	}
+
+	/**
+	 * With {@code STOPPED} the other node is alive, and the election may not know yet that
+	 * this one has left. An untrusted node can have any name and metadata.
+	 */
+	private boolean isForNoLoss(Job job, Caller caller, ProxyMethodInvocation call) {
+		return caller.event() instanceof NodeDownEvent event
+				&& (event.getReason() == NodeDownReason.STOPPED || (event.getSource() != null
+						&& ServiceInternals.of(event.getSource()).wasOnUntrustedMachine(event)))
+				&& (listenedDeparture(job, caller, call) != null || this.jobs.isElectedIn(event.getCluster()));
+	}
+
+	/**
+	 * A listener's call is held for any departure, and another call for a silent node.
+	 */
+	private @Nullable NodeDown departureToHoldFor(Job job, Caller caller, ProxyMethodInvocation call) {
+		NodeDown listened = listenedDeparture(job, caller, call);
+		if (caller.event() instanceof NodeDownEvent event && event.getReason() == NodeDownReason.UNRESPONSIVE
+				&& (listened != null || (this.jobs.isElectedIn(event.getCluster()) && !caller.inJob()))) {
+			return this.jobs.unlessCutOff(job, event);
+		}
+		return listened;
+	}
+
+	private static @Nullable NodeDown listenedDeparture(Job job, Caller caller, ProxyMethodInvocation call) {
+		ListenerMethod listener = job.listener();
+		return (listener != null && caller.kind() == Caller.Kind.CLUSTER) ? listener.departureIn(call.getArguments())
+				: null;
 	}
 
 	private boolean begin(Job job, Caller caller, ProxyMethodInvocation call) {
-		Runnable repeat = () -> CatchUpFrame.run(() -> repeat(job, call));
-		if (job.firstRun() == null && caller == Caller.APPLICATION
-				&& this.jobs.skipsTask(job, () -> SchedulerCall.is(call), Arrays.asList(call.getArguments()), repeat)) {
-			return false;
+		TaskRun run = caller.run();
+		if (run != null && run.belongsTo(this.jobs.tasks())) {
+			return this.jobs.beginInRun(job, run, ReachChecks.mayBlock(), () -> holdForRun(job, caller));
 		}
-		boolean begun = this.jobs.begin(job, caller, ScopedJobBeans.targetOf(Objects.requireNonNull(call.getThis())),
-				repeat);
-		if (begun && job.isStartUpTask()) {
-			this.keepAlive.taskBegun();
-		}
-		else if (job.isStartUpTask()) {
-			this.keepAlive.check();
+		boolean begun = this.jobs.begin(job, caller, ReachChecks.mayBlock(),
+				ScopedJobBeans.targetOf(Objects.requireNonNull(call.getThis())),
+				() -> Caller.runPostponed(() -> this.keepAlive.runTask(() -> callAgain(job, call))));
+		if (job.triggers().startUpCall()) {
+			this.keepAlive.taskCalled(begun);
 		}
 		return begun;
+	}
+
+	/**
+	 * A stop waits for the rest of a run, and not only for the call in progress.
+	 */
+	private Runnable holdForRun(Job job, Caller caller) {
+		Consumer<Boolean> end = (job.reactive() == null) ? this.running.begin(job, caller) : (cancelled) -> {
+		};
+		return () -> end.accept(false);
 	}
 
 	KeepAlive keepAlive() {
 		return this.keepAlive;
 	}
 
-	private @Nullable Object invokeOrHold(Job job, Caller caller, ProxyMethodInvocation call, NodeDown down)
-			throws Throwable {
-		return invoke(job, caller, call,
-				() -> this.jobs.begin(job, down, job.listener() != null, () -> resume(job, caller, call)));
-	}
-
 	/**
-	 * With {@code STOPPED} the other node is alive, and the election may not know yet
-	 * that this one has left. An untrusted node can have any name and metadata.
+	 * Make a call, or return the publisher that does so for each subscription.
+	 * @param begin decides whether it runs
 	 */
-	private static boolean isNoLoss(NodeDownEvent event) {
-		return event.getReason() == NodeDownReason.STOPPED
-				|| (event.getSource() != null && ServiceInternals.of(event.getSource()).wasOnUntrustedMachine(event));
-	}
-
-	private @Nullable Object invoke(Job job, Caller caller, ProxyMethodInvocation call, BooleanSupplier begin)
+	private @Nullable Object invoke(Job job, Caller caller, ProxyMethodInvocation call, Predicate<Caller> begin)
 			throws Throwable {
-		return JobFrame.run(() -> proceed(job, caller, call, () -> {
-			boolean begun = begin.getAsBoolean();
-			if (!begun && this.jobs.isNodeOff()) {
-				this.nodeOffHint.skipped(job, caller.isDirect() && SchedulerCall.isByCode(call));
-			}
-			return begun;
-		}));
-	}
-
-	private @Nullable Object proceed(Job job, Caller caller, ProxyMethodInvocation call, BooleanSupplier begin)
-			throws Throwable {
-		JobRuns runs = this.statistics.of(job);
-		boolean startUp = job.isStartUpRun(caller) || StartUpScope.includes(call);
-		Supplier<Consumer<Boolean>> start = () -> {
-			Consumer<Boolean> untrack = this.running.begin(job, caller, startUp);
-			runs.begun();
-			return (cancelled) -> {
-				untrack.accept(cancelled);
-				runs.ended();
-				this.jobs.end(job, caller);
-			};
-		};
 		ReactiveMethod reactive = job.reactive();
-		if (reactive != null) {
-			// Spring calls a scheduled method once, and subscribes for each run
-			return reactive.guard(begin, start, () -> StartUpScope.proceed(call.invocableClone(), startUp),
-					runs::completed);
+		if (reactive == null) {
+			return JobFrame.run(() -> admit(job, caller, begin) ? proceed(job, caller, call) : null);
 		}
-		if (!begin.getAsBoolean()) {
-			return null;
+		return reactive.guard(() -> {
+			Caller subscriber = caller.subscribing();
+			return admit(job, subscriber, begin) ? new ReactiveMethod.Subscription(track(job, subscriber),
+					() -> subscriber.proceed(job, call.invocableClone())) : null;
+		}, this.statistics.of(job)::completed);
+	}
+
+	private boolean admit(Job job, Caller caller, Predicate<Caller> begin) {
+		boolean begun = begin.test(caller);
+		if (!begun && this.jobs.isNodeOff()) {
+			this.nodeOffHint.skipped(job, caller.isDirect() && caller.kind() != Caller.Kind.START_UP);
 		}
+		return begun;
+	}
+
+	private @Nullable Object proceed(Job job, Caller caller, ProxyMethodInvocation call) throws Throwable {
 		boolean success = false;
-		Consumer<Boolean> end = start.get();
+		Consumer<Boolean> end = track(job, caller);
 		try {
-			Object result = StartUpScope.proceed(call, startUp);
+			Object result = caller.proceed(job, call);
 			success = true;
 			return result;
 		}
 		catch (Exception ex) {
-			if (caller.isDirect() || !job.isCatchingUp() || !isCutOff(job, ex)) {
-				throw ex;
+			if (caller.isLate() && caller.startsUp(job) && isCutOff(job, ex)) {
+				return null;
 			}
-			return null;
+			throw ex;
 		}
 		finally {
-			runs.completed(success);
+			this.statistics.of(job).completed(success);
 			end.accept(false);
 		}
+	}
+
+	/**
+	 * Note a call that has begun.
+	 * @return ends it, and takes whether it was cancelled
+	 */
+	private Consumer<Boolean> track(Job job, Caller caller) {
+		Consumer<Boolean> untrack = this.running.begin(job, caller);
+		JobRuns runs = this.statistics.of(job);
+		runs.begun();
+		return (cancelled) -> {
+			untrack.accept(cancelled);
+			runs.ended();
+			this.jobs.end(job);
+		};
 	}
 
 	/**
@@ -220,8 +220,7 @@ public final class JobCalls {
 	 * subscribed to a job is outside it.
 	 */
 	public static boolean isClosingInAJob(@Nullable Thread thread) {
-		return thread != null && OwnedThreads.isClosing(thread) && Stream.of(thread.getStackTrace())
-			.anyMatch((frame) -> frame.getClassName().equals(JobFrame.class.getName()));
+		return thread != null && OwnedThreads.isClosing(thread) && JobFrame.isOn(thread);
 	}
 
 	/**
@@ -230,7 +229,7 @@ public final class JobCalls {
 	 */
 	private void resume(Job job, Caller caller, ProxyMethodInvocation call) {
 		try {
-			Object result = invoke(job, caller, (ProxyMethodInvocation) call.invocableClone(), () -> true);
+			Object result = invoke(job, caller, (ProxyMethodInvocation) call.invocableClone(), (subscriber) -> true);
 			if (job.reactive() != null) {
 				ReactiveMethod.subscribe(result).whenComplete((value, failure) -> failed(job, failure));
 			}
@@ -241,23 +240,7 @@ public final class JobCalls {
 	}
 
 	/**
-	 * Repeat a call through the bean's proxy, so that all its advice applies.
-	 */
-	private void repeat(Job job, ProxyMethodInvocation call) {
-		FirstRun firstRun = job.firstRun();
-		if (job.reactive() == null && firstRun != null && firstRun.scheduled()) {
-			this.scheduling.get().observedCall(call.getProxy(), call.getMethod()).run();
-		}
-		else if (firstRun != null && !firstRun.scheduled()) {
-			this.keepAlive.runTask(() -> callAgain(job, call));
-		}
-		else {
-			callAgain(job, call);
-		}
-	}
-
-	/**
-	 * Make a call, and log its failure.
+	 * Repeat a call through the bean's proxy, so that all its advice applies, and log its failure.
 	 * @return what it has thrown, or {@code null}
 	 */
 	private @Nullable Throwable callAgain(Job job, ProxyMethodInvocation call) {
@@ -281,7 +264,7 @@ public final class JobCalls {
 	}
 
 	private void failed(Job job, @Nullable Throwable failure) {
-		if (failure != null && !isCutOff(job, failure)) {
+		if (failure != null && !(job.triggers().startUpCall() && isCutOff(job, failure))) {
 			logger.error("The @LeaderOnly method %s failed".formatted(job.name()),
 					(job.listener() != null) ? LogText.sanitizeMessages(failure) : failure);
 		}
@@ -292,7 +275,7 @@ public final class JobCalls {
 	 * destroys the beans that it uses.
 	 */
 	private boolean isCutOff(Job job, Throwable failure) {
-		boolean cutOff = job.isStartUpTask() && this.context.isClosed() && !this.context.isRunning();
+		boolean cutOff = this.context.isClosed() && !this.context.isRunning();
 		if (cutOff) {
 			logger.warn(
 					"This instance stopped before the @LeaderOnly start-up task %s had finished (%s). The next instance that comes to lead runs it from the start."
@@ -309,9 +292,9 @@ public final class JobCalls {
 	void close() {
 		this.keepAlive.close();
 		this.jobs.close();
-		this.listenerThreads.shutDown(this.listeners);
-		this.catchUps.close();
-		this.defaultScheduling.destroy();
+		// Both, before the wait for their threads
+		this.listeners.shutdownNow();
+		this.threads.shutDown(this.startUp);
 	}
 
 }

@@ -1,5 +1,9 @@
 package io.macula.gossip.leader.job;
 
+import java.util.Set;
+import java.util.stream.Stream;
+
+import io.macula.gossip.leader.task.TaskRun;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,12 +15,12 @@ final class JobFrame {
 	}
 
 	/**
-	 * Return whether this thread is in a job, which has passed the checks for its event.
+	 * Return whether a thread is inside a job, or the run of a task.
 	 */
-	static boolean isActive() {
-		return StackWalker.getInstance()
-			.walk((frames) -> frames.anyMatch((frame) -> frame.getClassName().equals(JobFrame.class.getName())
-					&& frame.getMethodName().equals("run")));
+	static boolean isOn(Thread thread) {
+		return Stream.of(thread.getStackTrace())
+			.map(StackTraceElement::getClassName)
+			.anyMatch(Set.of(JobFrame.class.getName(), TaskRun.class.getName())::contains);
 	}
 
 	static @Nullable Object run(Body body) throws Throwable {

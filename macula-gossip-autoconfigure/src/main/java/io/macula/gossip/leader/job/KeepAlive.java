@@ -52,10 +52,13 @@ final class KeepAlive {
 	}
 
 	/**
-	 * A start-up task may have been skipped.
+	 * A start-up task has begun, or has been skipped.
 	 */
-	void check() {
-		if (this.owing.getAsBoolean()) {
+	void taskCalled(boolean begun) {
+		if (begun) {
+			this.begunAt = System.nanoTime();
+		}
+		else if (this.owing.getAsBoolean()) {
 			start();
 		}
 	}
@@ -89,10 +92,6 @@ final class KeepAlive {
 		finally {
 			this.runningTasks.decrementAndGet();
 		}
-	}
-
-	void taskBegun() {
-		this.begunAt = System.nanoTime();
 	}
 
 	/**

@@ -1,53 +1,43 @@
 package io.macula.gossip.leader.job;
 
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.leader.gate.DeclaredJob;
+import io.macula.gossip.leader.gate.JobGate;
+import io.macula.gossip.leader.task.TaskRun;
+import io.macula.gossip.leader.task.TrackedTasks;
 import org.apache.commons.logging.Log;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Decides for each call of a {@link LeaderOnly} method whether it runs here or is
- * skipped. It remembers the calls that were skipped at start-up, and repeats them as
- * catch-up runs when this instance leads, unless another leader has run the recurring job
- * meanwhile. Thread-safe.
+ * Decides for each call of a {@link LeaderOnly} method whether it runs here:
+ * <ul>
+ * <li>A call from a scheduler's task follows its {@link TaskRun}.</li>
+ * <li>A call for a node that is down may be held in {@link NodeDownCalls}.</li>
+ * <li>Any other call runs if this instance leads. If not, a start-up task is postponed in
+ * {@link StartUpCalls}, and the rest is never repeated.</li>
+ * </ul>
+ * It has no thread or clock of its own. Thread-safe.
  */
 public final class LeaderJobs {
 
 	private final Supplier<JobGate> gate;
 
-	/** Runs a task on a job's scheduler, or behind the other start-up tasks. */
-	private final BiConsumer<FirstRun, Runnable> executor;
+	private final TrackedTasks tasks;
 
-	/**
-	 * The first call of each job that was skipped here, in the order of Spring's calls.
-	 * This instance may have to catch up on them when it leads.
-	 */
-	private final Map<Job, SkippedCall> owed = new LinkedHashMap<>();
-
-	private final SkippedTasks tasks = new SkippedTasks();
+	private final StartUpCalls startUpCalls;
 
 	private final ReachChecks reachChecks = new ReachChecks();
-
-	/** The start-up tasks that were skipped here, and have not ended since. */
-	private final Set<Job> unfinished = ConcurrentHashMap.newKeySet();
-
-	private final Set<String> startedHere = ConcurrentHashMap.newKeySet();
 
 	private final LongAdder skipped = new LongAdder();
 
@@ -60,12 +50,24 @@ public final class LeaderJobs {
 
 	private final Log logger;
 
-	public LeaderJobs(Function<Runnable, JobGate> gate, BiConsumer<FirstRun, Runnable> executor, Executor listeners,
+	/**
+	 * Create an instance.
+	 * @param gate returns the gate, given what runs after each step of the election
+	 * @param startUp makes the postponed start-up calls, one at a time
+	 * @param listeners makes the held calls for nodes that are down
+	 * @param clock returns the time in nanoseconds
+	 */
+	public LeaderJobs(Function<Runnable, JobGate> gate, Executor startUp, Executor listeners, LongSupplier clock,
 			Log logger) {
-		this.gate = SingletonSupplier.of(() -> gate.apply(this::catchUp));
-		this.executor = executor;
+		this.gate = SingletonSupplier.of(() -> gate.apply(this::step));
+		this.startUpCalls = new StartUpCalls(this.gate, startUp);
+		this.tasks = new TrackedTasks(this.gate, this.startUpCalls::awaits, clock);
 		this.logger = logger;
 		this.listeners = listeners;
+	}
+
+	public TrackedTasks tasks() {
+		return this.tasks;
 	}
 
 	public void declare(DeclaredJob job) {
@@ -110,103 +112,58 @@ public final class LeaderJobs {
 	}
 
 	/**
-	 * Return whether a call may proceed. If so, {@link #end} must follow.
-	 * @param repeat makes the call again
+	 * Return whether a call of a task may proceed. If so, {@link #end} must follow.
+	 * @param mayWait whether this thread may wait for the other candidates
+	 * @param hold lets a stop wait for the whole run, and returns what ends that
 	 */
-	public boolean begin(Job job, Caller caller, Object bean, Runnable repeat) {
-		boolean cron = job.isCronRun(caller);
-		JobGate gate = this.gate.get();
-		synchronized (job) {
-			boolean admitted = caller.isDirect() || job.admit();
-			if (admitted && gate.begin(job.name(), cron)) {
-				this.startedHere.add(job.name());
-				take(job);
-				return true;
-			}
-			this.skipped.increment();
-			if (!admitted) {
-				debug("Skipped %s, because its catch-up run is in progress", job);
-				if (caller == Caller.NESTED && this.logged.add(job.name())) {
-					this.logger.warn(
-							"Skipped a call of %s from a job, because its catch-up run is in progress. Move the shared work to a method without @LeaderOnly."
-								.formatted(job.name()));
-				}
-				return false;
-			}
-			if (!caller.isDirect()) {
-				job.endCatchingUp();
-			}
+	public boolean beginInRun(Job job, TaskRun run, boolean mayWait, Supplier<Runnable> hold) {
+		if (run.begin(job.name(), mayWait, hold)) {
+			this.startUpCalls.begun(job);
+			return true;
 		}
-		boolean owed = job.firstRun() != null && !isSettled(job);
-		if (!owed || !job.isStartUpTask()) {
-			reportSkipped(job, caller);
-		}
-		if (owed) {
-			if (job.isStartUpTask()) {
-				this.unfinished.add(job);
-			}
-			synchronized (this.owed) {
-				this.owed.put(job, new SkippedCall(bean, repeat, new AtomicBoolean()));
-			}
-			// Leadership may have come meanwhile
-			catchUp();
-		}
-		else if (!cron) {
-			gate.dropped(job.name(), caller == Caller.CLUSTER);
+		this.skipped.increment();
+		if (run.hasExpired()) {
+			informOnce(job, "its task has run for over 30 s since the lead changed. The call is not repeated.");
 		}
 		return false;
 	}
 
 	/**
-	 * Return whether a call is skipped because it belongs to a scheduler's task that gets
-	 * a catch-up run, or is having it.
-	 * @param task tells whether it does belong to a task
+	 * Return whether a call outside a task may proceed. If so, {@link #end} must follow.
+	 * @param mayWait whether this thread may wait for the first election
+	 * @param repeat makes the call again
 	 */
-	public boolean skipsTask(Job job, BooleanSupplier task, List<?> arguments, Runnable repeat) {
+	public boolean begin(Job job, Caller caller, boolean mayWait, Object bean, Runnable repeat) {
 		JobGate gate = this.gate.get();
-		boolean skips = this.tasks.isRepeating(job, arguments) ? task.getAsBoolean()
-				: gate.isStarting() && !gate.mayBegin(job.name()) && !isSettled(job) && task.getAsBoolean()
-						&& this.tasks.add(job, arguments, repeat);
-		if (skips) {
-			this.skipped.increment();
-			catchUp();
+		if (caller.kind() == Caller.Kind.SCHEDULER && mayWait) {
+			gate.awaitFirstElection();
 		}
-		return skips;
-	}
-
-	private void repeatTasks(Job job) {
-		this.tasks.beginRepeating(job);
-		try {
-			if (!this.gate.get().mayBegin(job.name())) {
-				this.tasks.withdraw(job);
+		if (gate.begin(job.name())) {
+			if (caller.isLate()) {
+				this.tasks.coverWith(job.name());
 			}
-			else if (!isSettled(job)) {
-				this.tasks.take(job).forEach((arguments, repeat) -> {
-					repeat.run();
-					this.tasks.repeated(job, arguments);
-				});
-			}
+			this.startUpCalls.begun(job);
+			return true;
 		}
-		finally {
-			this.tasks.endRepeating(job);
+		this.skipped.increment();
+		if (!this.startUpCalls.postpone(job, bean, repeat)) {
+			reportSkipped(job);
+			gate.dropped(job.name(), caller.kind() == Caller.Kind.CLUSTER);
 		}
+		return false;
 	}
 
 	/**
 	 * Return whether this instance is running a skipped start-up task, or is about to.
 	 */
 	boolean owesStartUpTasks() {
-		return !this.unfinished.isEmpty()
-				&& (this.gate.get().leadsOrMayLeadSoon() || this.unfinished.stream().anyMatch(Job::isCatchingUp));
+		return this.startUpCalls.areOwed();
 	}
 
 	/**
 	 * Only the application knows whether every instance makes such a call.
 	 */
-	private void reportSkipped(Job job, Caller caller) {
-		if (caller == Caller.TRIGGER || caller == Caller.CATCH_UP) {
-			return;
-		}
+	private void reportSkipped(Job job) {
 		if (this.gate.get().runsElsewhere(job.name())) {
 			informOnce(job, "a previous leader is still running that method. The call is not repeated.");
 		}
@@ -233,7 +190,7 @@ public final class LeaderJobs {
 		ListenerMethod listener = job.listener();
 		NodeDownCalls queue = this.nodeDowns.computeIfAbsent((listener != null && listener.async()) ? job.name() : "",
 				(key) -> new NodeDownCalls(this.gate, this.listeners, this.logger));
-		if (down.isCertain() && (!ordered || queue.isIdle()) && this.gate.get().begin(job.name(), false)) {
+		if (down.isCertain() && (!ordered || queue.isIdle()) && this.gate.get().begin(job.name())) {
 			return true;
 		}
 		this.skipped.increment();
@@ -248,110 +205,30 @@ public final class LeaderJobs {
 		}
 	}
 
-	public void end(Job job, Caller caller) {
+	public void end(Job job) {
 		this.gate.get().end(job.name());
-		this.unfinished.remove(job);
-		FirstRun firstRun = (!caller.isDirect() && job.isCatchingUp()) ? job.firstRun() : null;
-		if (firstRun != null && firstRun.scheduled()) {
-			// Behind the regular calls that became due meanwhile, which are skipped
-			this.executor.accept(firstRun, job::endCatchingUp);
-		}
-		else if (firstRun != null) {
-			job.endCatchingUp();
-		}
-	}
-
-	private boolean isSettled(Job job) {
-		return this.startedHere.contains(job.name())
-				|| (!job.isStartUpTask() && this.gate.get().wasStartedElsewhere(job.name()));
+		this.startUpCalls.ended(job);
 	}
 
 	/**
-	 * Submit the owed runs that this instance may start now.
+	 * Start what this instance owes, as far as it may now.
 	 */
-	void catchUp() {
+	void step() {
 		this.nodeDowns.values().forEach(NodeDownCalls::deliverSoon);
-		for (Job job : this.tasks.jobs()) {
-			if (isSettled(job)) {
-				this.tasks.take(job);
-			}
-			else if (this.gate.get().mayBegin(job.name()) && this.tasks.submit(job)) {
-				this.executor.accept(new FirstRun(true, "", true), () -> repeatTasks(job));
-			}
-		}
-		Map<Job, SkippedCall> calls;
-		synchronized (this.owed) {
-			calls = new LinkedHashMap<>(this.owed);
-		}
-		boolean startUpTaskWaits = false;
-		for (Map.Entry<Job, SkippedCall> call : calls.entrySet()) {
-			Job job = call.getKey();
-			if (isSettled(job)) {
-				if (take(job) != null) {
-					this.unfinished.remove(job);
-				}
-			}
-			else if (!this.gate.get().mayBegin(job.name())) {
-				// The predecessor still runs it, and start-up tasks keep their order
-				startUpTaskWaits |= job.isStartUpTask();
-			}
-			else if (!(startUpTaskWaits && job.isStartUpTask())
-					&& call.getValue().submitted().compareAndSet(false, true)) {
-				this.executor.accept(Objects.requireNonNull(job.firstRun()), () -> catchUp(job));
-			}
-		}
-	}
-
-	private @Nullable SkippedCall take(Job job) {
-		synchronized (this.owed) {
-			return this.owed.remove(job);
-		}
-	}
-
-	private void catchUp(Job job) {
-		SkippedCall call = take(job);
-		synchronized (job) {
-			if (call == null) {
-				return;
-			}
-			if (isSettled(job)) {
-				this.unfinished.remove(job);
-				return;
-			}
-			job.beginCatchingUp();
-		}
-		call.repeat().run();
-		if (!job.isCatchingUp() && !isOwed(job) && !job.isAsync()) {
-			// An outer advice has failed or skipped the call
-			this.unfinished.remove(job);
-		}
-	}
-
-	private boolean isOwed(Job job) {
-		synchronized (this.owed) {
-			return this.owed.containsKey(job);
-		}
+		this.startUpCalls.step();
+		this.tasks.step();
 	}
 
 	/**
-	 * A bean is being destroyed, so its runs are no longer owed.
+	 * A bean is being destroyed, so its calls are no longer owed.
 	 */
 	void forget(Object bean) {
-		synchronized (this.owed) {
-			this.owed.forEach((job, call) -> {
-				if (call.bean() == bean) {
-					this.unfinished.remove(job);
-				}
-			});
-			this.owed.values().removeIf((call) -> call.bean() == bean);
-		}
+		this.startUpCalls.forget(bean);
 	}
 
 	public void close() {
 		this.nodeDowns.values().forEach(NodeDownCalls::close);
-	}
-
-	private record SkippedCall(Object bean, Runnable repeat, AtomicBoolean submitted) {
+		this.tasks.close();
 	}
 
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
@@ -20,6 +21,8 @@ import io.macula.gossip.Internal;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
+import io.macula.gossip.leader.gate.DeclaredJob;
+import io.macula.gossip.leader.task.TrackingScheduler;
 import io.macula.gossip.reactive.ReactiveMethod;
 import io.macula.gossip.support.MethodAnnotations;
 import io.macula.gossip.support.Standalone;
@@ -112,7 +115,31 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 			// The first call may be in a destroy method, which can look up no bean
 			calls().jobs().findGate();
 		}
+		trackTasks();
 		declareJobs();
+	}
+
+	/**
+	 * Spring schedules the tasks once the context is refreshed. A standalone instance skips
+	 * none, so its scheduler stays as it is.
+	 */
+	private void trackTasks() {
+		ConfigurableListableBeanFactory beans = this.context.getBeanFactory();
+		if (Triggers.isSchedulingEnabled(beans) && !Standalone.isRequested(this.context.getEnvironment())
+				&& hasLeadership() && (this.hasJobs || hasLazyJobs(beans))) {
+			TrackingScheduler.install(beans, calls().jobs().tasks(), SchedulerLocks.lockedTasks(beans));
+		}
+	}
+
+	private boolean hasLazyJobs(ConfigurableListableBeanFactory beans) {
+		return Stream.of(beans.getBeanNamesForType(Object.class, true, false))
+			.filter((name) -> !beans.containsSingleton(name))
+			.map((name) -> beans.getType(name, false))
+			.anyMatch((type) -> type != null && isEligible(type));
+	}
+
+	private boolean hasLeadership() {
+		return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.context, Leadership.class, true, false).length > 0;
 	}
 
 	private void declareJobs() {
@@ -142,7 +169,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	public void onApplicationEvent(LeadershipGrantedEvent event) {
 		JobCalls calls = this.calls;
 		if (calls != null) {
-			calls.jobs().catchUp();
+			calls.jobs().step();
 		}
 	}
 
@@ -259,9 +286,9 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 				}
 				// A meter that exists from the start shows a job that never succeeds
 				this.statistics.of(job);
-				DeclaredJob declared = DeclaredJob.of(job, specific, this.context.getBeanFactory()).orElse(null);
+				DeclaredJob declared = job.declaration().orElse(null);
 				if (declared != null) {
-					this.found.add((calls) -> calls.declare(declared));
+					this.found.add((calls) -> calls.jobs().declare(declared));
 				}
 				else if (!standalone && this.otherMethods.add(job.name())) {
 					this.found.add((calls) -> calls.declareOther(job.name()));
@@ -292,8 +319,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 
 	private void check(Class<?> type, Method method) {
 		String name = ClassUtils.getQualifiedMethodName(method, type);
-		if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.context, Leadership.class, true,
-				false).length == 0) {
+		if (!hasLeadership()) {
 			throw noLeadership(name);
 		}
 		int modifiers = method.getModifiers();

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.leader.gate.JobGate;
 import io.macula.gossip.support.ServiceInternals;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +80,7 @@ final class NodeDownCalls {
 	 * Make the calls that this instance may make now.
 	 */
 	void deliverSoon() {
-		Held first = next();
+		Held first = (first() != null && this.gate.get().leads()) ? next() : null;
 		if (first == null || !this.gate.get().mayBegin(first.job())) {
 			return;
 		}
@@ -100,7 +101,7 @@ final class NodeDownCalls {
 						reportIfRestarted(call);
 					}
 				}
-				else if (this.gate.get().begin(call.job(), false)) {
+				else if (this.gate.get().begin(call.job())) {
 					remove(call);
 					call.run().run();
 				}

@@ -6,6 +6,7 @@ import java.util.WeakHashMap;
 import java.util.function.BooleanSupplier;
 
 import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.leader.gate.JobGate;
 import io.macula.gossip.support.OptionalClass;
 import reactor.core.scheduler.Schedulers;
 
@@ -20,10 +21,17 @@ final class ReachChecks {
 
 	private final Map<NodeDownEvent, Check> checks = Collections.synchronizedMap(new WeakHashMap<>());
 
+	/**
+	 * Return whether this thread is no event loop.
+	 */
+	static boolean mayBlock() {
+		return !(REACTOR && Schedulers.isInNonBlockingThread());
+	}
+
 	NodeDown departure(JobGate gate, Job job, NodeDownEvent event) {
 		Check check = this.checks.computeIfAbsent(event, (first) -> new Check(gate.checkReach()));
 		NodeDown down = NodeDown.of(event);
-		if (job.reactive() == null && !(REACTOR && Schedulers.isInNonBlockingThread()) && gate.mayBegin(job.name())) {
+		if (job.reactive() == null && mayBlock() && gate.mayBegin(job.name())) {
 			check.await(gate, down);
 		}
 		return down.certainWhen(

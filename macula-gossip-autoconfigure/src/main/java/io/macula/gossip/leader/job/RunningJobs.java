@@ -46,11 +46,10 @@ public final class RunningJobs {
 
 	/**
 	 * Note that this thread begins a run.
-	 * @param startUp whether it is a start-up task, or part of one
 	 * @return ends the run, and takes whether it was cancelled
 	 */
-	synchronized Consumer<Boolean> begin(Job job, Caller caller, boolean startUp) {
-		Run run = new Run(job, caller, startUp);
+	synchronized Consumer<Boolean> begin(Job job, Caller caller) {
+		Run run = new Run(job, caller, caller.startsUp(job));
 		if (!run.isReactive()) {
 			this.calls.putIfAbsent(run.thread, run);
 		}
@@ -65,7 +64,7 @@ public final class RunningJobs {
 		if (run.awaited && cutOff) {
 			report(run);
 		}
-		else if (cancelled && run.caller == Caller.TRIGGER) {
+		else if (cancelled && !run.caller.isDirect() && run.caller.kind() != Caller.Kind.POSTPONED) {
 			// Spring does that when it destroys the scheduler or the bean
 			reportUnfinished(run);
 		}
@@ -123,7 +122,7 @@ public final class RunningJobs {
 			if (!run.caller.isDirect() && !OwnedThreads.isClosing(thread)) {
 				thread.interrupt();
 				// A start-up task is reported when it fails
-				if (!run.job.isStartUpRun(run.caller) && this.reported.add(run.job.name())) {
+				if (!run.startUp && this.reported.add(run.job.name())) {
 					interrupted.add(run.job.name());
 				}
 			}

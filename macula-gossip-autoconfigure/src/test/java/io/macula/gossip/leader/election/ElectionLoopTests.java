@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Audience;
-import io.macula.gossip.leader.job.JobGate;
+import io.macula.gossip.leader.gate.JobGate;
 import org.apache.commons.logging.Log;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,7 +132,7 @@ class ElectionLoopTests {
 		start(1, A);
 		this.responses.put(A, claim(1, true, A));
 		run(10);
-		this.loop.candidate().begin("reports.send()", this.loop.isLeader(), false, this.now);
+		this.loop.candidate().begin("reports.send()", this.loop.isLeader());
 		given(this.cluster.isGone(A)).willReturn(true);
 		link();
 		run(5);
@@ -160,8 +160,8 @@ class ElectionLoopTests {
 		given(this.cluster.hasBeenReady()).willReturn(wasReady);
 		this.loop.decide();
 		SimulatedJob task = new SimulatedJob("migrate", SimulatedJob.Kind.START_UP, 0, 100);
-		this.loop.candidate().declare(task.declaration());
-		this.loop.candidate().begin(task.name(), false, false, this.now);
+		this.loop.candidate().declare(task.toJob().declaration().orElseThrow());
+		this.loop.candidate().begin(task.name(), false);
 		this.loop.stop();
 		ArgumentCaptor<String> warning = ArgumentCaptor.forClass(String.class);
 		then(this.logger).should().warn(warning.capture());
@@ -179,7 +179,7 @@ class ElectionLoopTests {
 			given(this.cluster.isGone(A)).willReturn(true);
 			link();
 		}
-		assertThat(gate.begin("orders.release()", false)).isFalse();
+		assertThat(gate.begin("orders.release()")).isFalse();
 		if (leadsMeanwhile) {
 			run(1);
 			assertThat(this.loop.isLeader()).isTrue();

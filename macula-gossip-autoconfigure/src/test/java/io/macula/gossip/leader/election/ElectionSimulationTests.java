@@ -338,7 +338,7 @@ class ElectionSimulationTests {
 						.forEach((node) -> node.gate.end(JOB));
 					cluster.leaders()
 						.stream()
-						.filter((node) -> node.jobs.running().isEmpty() && node.gate.begin(JOB, false))
+						.filter((node) -> node.jobs.running().isEmpty() && node.gate.begin(JOB))
 						.forEach(runners::add);
 					assertThat(running(cluster)).hasSizeLessThan(2);
 				});
@@ -348,7 +348,7 @@ class ElectionSimulationTests {
 			// again below
 			running(cluster).forEach((node) -> node.gate.end(JOB));
 			cluster.run(SETTLE, NOTHING);
-			assertThat(cluster.leaders()).singleElement().matches((leader) -> leader.gate.begin(JOB, false));
+			assertThat(cluster.leaders()).singleElement().matches((leader) -> leader.gate.begin(JOB));
 		});
 	}
 
@@ -360,7 +360,7 @@ class ElectionSimulationTests {
 			Runnable catchUp = () -> cluster.leaders()
 				.stream()
 				.filter((node) -> !runs.contains(node) && !node.jobs.wasStartedElsewhere(JOB)
-						&& node.gate.begin(JOB, false))
+						&& node.gate.begin(JOB))
 				.forEach((node) -> {
 					runs.add(node);
 					node.gate.end(JOB);

@@ -20,7 +20,7 @@ class HandoverTests {
 
 	@Test
 	void leaderShouldReleaseTheLeadAtOnceButStayUntilItsJobEnds() {
-		JobState jobs = new JobState();
+		JobState jobs = new JobState(() -> 0);
 		Election election = new Election(NodeName.of("a@host"), "",
 				new ElectionSettings(true, 1, Duration.ZERO, Duration.ZERO, Duration.ofHours(1), Duration.ofHours(1)),
 				jobs, new ElectionLog(new NoOpLog()), 0);
@@ -44,7 +44,7 @@ class HandoverTests {
 	void timeoutShouldBeLoggedEvenIfNoListenerIsRunning() {
 		Log logger = mock();
 		Handover handover = new Handover(mock(), 0, new CompletableFuture<>());
-		assertThat(handover.tryEnd(mock(), new JobState(), logger, Handover.TIMEOUT.toNanos())).isTrue();
+		assertThat(handover.tryEnd(mock(), new JobState(() -> 0), logger, Handover.TIMEOUT.toNanos())).isTrue();
 		then(logger).should().debug(HandoverLog.TIMED_OUT);
 	}
 

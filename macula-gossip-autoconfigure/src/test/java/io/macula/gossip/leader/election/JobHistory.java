@@ -117,7 +117,7 @@ final class JobHistory {
 		boolean renamed = !job.equals(second.job);
 		require(first.end <= second.begin || (renamed && second.begin - first.begin >= 19_000),
 				"Two runs of the same job overlapped: %s and %s", first, second);
-		require(renamed || job.kind() != SimulatedJob.Kind.CRON || job.dueAt(first.begin) != job.dueAt(second.begin),
+		require(renamed || job.kind() != SimulatedJob.Kind.CRON || first.due != second.due,
 				"A cron job ran twice for one trigger time: %s and %s", first, second);
 	}
 
@@ -125,17 +125,8 @@ final class JobHistory {
 		Map<Long, Boolean> reported = reported(job);
 		for (long time = job.dueAt(from) + job.period(); time <= until; time += job.period()) {
 			long due = time;
-			// Spring does not trigger a job while its previous run is waiting or
-			// executing. A run that falls due during that time does not count as missed.
-			boolean covered = runs.stream().anyMatch((run) -> run.due <= due && due <= run.end);
-			// If an instance exits during a run, the leader takes the job to be running
-			// until it sees the link close.
-			covered |= runs.stream().anyMatch((run) -> run.interrupted && run.due <= due && due - 500 <= run.end);
-			// An old leader may become unreachable while it is running the job. The new
-			// leader assumes that the job is still running until it detects the failure.
-			// So accept skipped runs for up to 7 s after the old leader's run ends.
-			covered |= !isFaultFree(due, due)
-					&& runs.stream().anyMatch((run) -> run.outlastedTerm && run.due <= due && due - 7_000 <= run.end);
+			// Plain Spring also skips the times within a task's own run
+			boolean covered = runs.stream().anyMatch((run) -> run.due == due || (run.gotThread <= due && due <= run.end));
 			long next = runs.stream()
 				.mapToLong((run) -> run.begin)
 				.filter((begin) -> begin >= due)
@@ -145,7 +136,7 @@ final class JobHistory {
 					|| overlaps(this.separations, due, next)
 					|| overlaps(this.forgotten.getOrDefault(job, List.of()), due, next),
 					"A cron job neither ran nor was reported as missed: %s at %d", job, due);
-			require(!reported.getOrDefault(due, false) || job.dueAt(next) != due || !isFaultFree(due, next),
+			require(!reported.getOrDefault(due, false) || runs.stream().noneMatch((run) -> run.due == due) || !isFaultFree(due, next),
 					"A cron job ran but was reported as missed: %s at %d", job, due);
 		}
 	}

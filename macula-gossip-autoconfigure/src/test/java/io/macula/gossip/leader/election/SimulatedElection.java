@@ -20,7 +20,7 @@ import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Audience;
 import io.macula.gossip.etf.Term;
-import io.macula.gossip.leader.job.JobGate;
+import io.macula.gossip.leader.gate.JobGate;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.impl.NoOpLog;
 
@@ -254,9 +254,7 @@ final class SimulatedElection {
 
 	private void act(Node node) {
 		node.sendClaims();
-		if (node.loop.wasElected()) {
-			node.whileLeading.run();
-		}
+		node.afterStep.run();
 	}
 
 	private void updateLinks(Node node) {
@@ -355,7 +353,7 @@ final class SimulatedElection {
 
 		boolean active = true;
 
-		Runnable whileLeading = () -> {
+		Runnable afterStep = () -> {
 		};
 
 		Consumer<NodeName> downListener = (node) -> {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 import io.macula.gossip.NodeName;
@@ -12,6 +13,8 @@ import io.macula.gossip.leader.job.Caller;
 import io.macula.gossip.leader.job.Job;
 import io.macula.gossip.leader.job.LeaderJobs;
 import io.macula.gossip.leader.job.NodeDown;
+import io.macula.gossip.leader.job.Triggers;
+import io.macula.gossip.leader.task.TaskRun;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +23,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * does, and {@link LeaderJobs} decides whether to run or skip each triggered job.
  */
 final class SimulatedInstance {
+
+	/** How long a leader waits for candidates that are up and silent. */
+	private static final long MAX_WAIT = 20_000;
 
 	final SimulatedElection.Node node;
 
@@ -43,7 +49,7 @@ final class SimulatedInstance {
 
 	private final SimulatedScheduler listenerThread = new SimulatedScheduler(1);
 
-	private final Job listener = new Job("release", null, null, null);
+	private final Job listener = new Job("release", new Triggers(false, false, false));
 
 	private final LeaderJobs rules;
 
@@ -52,23 +58,25 @@ final class SimulatedInstance {
 		this.clock = cluster::millis;
 		this.startedAt = now();
 		this.scheduler = new SimulatedScheduler(threads);
-		this.rules = new LeaderJobs((catchUp) -> {
-			this.node.whileLeading = catchUp;
+		this.rules = new LeaderJobs((afterStep) -> {
+			this.node.afterStep = afterStep;
 			return this.node.gate;
-		}, (firstRun, task) -> (firstRun.scheduled() ? this.scheduler : this.startUpThread).schedule(now(), task),
-				(task) -> this.listenerThread.schedule(now(), task), this.node.logger);
+		}, (task) -> this.startUpThread.schedule(now(), task), (task) -> this.listenerThread.schedule(now(), task),
+				() -> TimeUnit.MILLISECONDS.toNanos(now()), this.node.logger);
 		this.node.downListener = this::nodeDown;
 		for (SimulatedJob job : version) {
 			this.jobs.put(job, job.toJob());
-			this.rules.declare(job.declaration());
-			schedule(job, (job.kind() != SimulatedJob.Kind.CRON) ? now() : job.dueAt(now()) + job.period());
+			this.rules.declare(this.jobs.get(job).declaration().orElseThrow());
+			if (job.kind() == SimulatedJob.Kind.START_UP) {
+				this.startUpThread.schedule(now(), () -> callAtStartUp(job, Caller.Kind.START_UP));
+			}
+			else {
+				new SimulatedTask(job, this.rules.tasks(), this.scheduler, this.clock, (run, then) -> run(job, run, then));
+			}
 		}
 	}
 
 	void step() {
-		if (!this.node.jobs.running().isEmpty() && !this.node.isLeader()) {
-			this.runs.forEach((run) -> run.outlastedTerm |= run.end > now());
-		}
 		if (!this.node.isPaused() && !this.node.loop.isLeadInDoubt()) {
 			this.scheduler.step(now(), this.node.active);
 			this.startUpThread.step(now(), true);
@@ -83,7 +91,7 @@ final class SimulatedInstance {
 						name)
 				.isTrue();
 			this.released.add(name);
-			this.rules.end(this.listener, Caller.CLUSTER);
+			this.rules.end(this.listener);
 		};
 		if (this.rules.begin(this.listener,
 				new NodeDown(name, () -> this.node.isLinked(name),
@@ -105,47 +113,73 @@ final class SimulatedInstance {
 	 * whether the method ran.
 	 */
 	boolean callDirectly(SimulatedJob job) {
-		boolean runs = this.rules.begin(this.jobs.get(job), Caller.APPLICATION, this, this::ignore);
+		boolean runs = this.rules.begin(this.jobs.get(job), Caller.of(Caller.Kind.APPLICATION, null), false, this, this::ignore);
 		if (runs) {
-			this.rules.end(this.jobs.get(job), Caller.APPLICATION);
+			this.rules.end(this.jobs.get(job));
 		}
 		return runs;
 	}
 
 	void exited() {
 		this.rules.close();
-		this.runs.stream().filter((run) -> run.end > now()).forEach((run) -> {
-			run.end = now();
-			run.interrupted = true;
-		});
+		this.runs.stream().filter((run) -> run.end > now()).forEach((run) -> run.end = now());
 	}
 
-	private void schedule(SimulatedJob job, long due) {
-		threadsOf(job).schedule(due, () -> call(job, due, () -> schedule(job, switch (job.kind()) {
-			case CRON -> job.dueAt(now()) + job.period();
-			case FIXED_RATE -> due + job.period();
-			case FIXED_DELAY -> now() + job.period();
-			case START_UP -> Long.MAX_VALUE;
-		})));
-	}
-
-	private void call(SimulatedJob job, long due, Runnable then) {
-		Caller caller = (job.kind() != SimulatedJob.Kind.START_UP) ? Caller.TRIGGER : Caller.CATCH_UP;
-		if (!this.rules.begin(this.jobs.get(job), caller, this, () -> call(job, due, this::ignore))) {
-			then.run();
-			return;
+	private void callAtStartUp(SimulatedJob job, Caller.Kind kind) {
+		if (this.rules.begin(this.jobs.get(job), Caller.of(kind, null), false, this,
+				() -> callAtStartUp(job, Caller.Kind.POSTPONED))) {
+			Run run = new Run(job, now(), this.node.isLeader());
+			this.startUpThread.occupy(now() + job.duration(), () -> {
+				run.end = now();
+				this.rules.end(this.jobs.get(job));
+			});
 		}
-		Run run = new Run(job, due);
-		this.runs.add(run);
-		threadsOf(job).occupy(now() + job.duration(), () -> {
-			run.end = now();
-			this.rules.end(this.jobs.get(job), caller);
+	}
+
+	private void run(SimulatedJob job, TaskRun task, Runnable then) {
+		awaitOthers(job, task, this.node.isLeader(), now(), () -> {
+			task.end();
 			then.run();
 		});
 	}
 
-	private SimulatedScheduler threadsOf(SimulatedJob job) {
-		return (job.kind() != SimulatedJob.Kind.START_UP) ? this.scheduler : this.startUpThread;
+	/**
+	 * Keep the thread until the others know of a run, as its first call does.
+	 */
+	private void awaitOthers(SimulatedJob job, TaskRun task, boolean onLeader, long since, Runnable then) {
+		if (!task.propose(job.name()) && now() - since < MAX_WAIT) {
+			this.scheduler.occupy(now() + 1, () -> awaitOthers(job, task, onLeader, since, then));
+		}
+		else if (begin(job, task)) {
+			callTwice(task, new Run(job, (task.due() != null) ? task.due().toEpochMilli() : since, onLeader), then);
+			this.runs.get(this.runs.size() - 1).gotThread = since;
+		}
+		else {
+			then.run();
+		}
+	}
+
+	/**
+	 * Do a job's work in two calls. The second must follow the first.
+	 */
+	private void callTwice(TaskRun task, Run run, Runnable then) {
+		Job job = this.jobs.get(run.job);
+		this.scheduler.occupy(run.begin + run.job.duration() / 2, () -> {
+			this.rules.end(job);
+			boolean begun = begin(run.job, task);
+			assertThat(begun || now() - run.begin > 30_000).as("the second call of %s runs", run).isTrue();
+			this.scheduler.occupy(begun ? run.begin + run.job.duration() : now(), () -> {
+				run.end = now();
+				if (begun) {
+					this.rules.end(job);
+				}
+				then.run();
+			});
+		});
+	}
+
+	private boolean begin(SimulatedJob job, TaskRun task) {
+		return this.rules.beginInRun(this.jobs.get(job), task, false, () -> this::ignore);
 	}
 
 	private long now() {
@@ -161,7 +195,7 @@ final class SimulatedInstance {
 
 		final NodeName node = this.instance.node.name();
 
-		final boolean onLeader = this.instance.node.isLeader();
+		final boolean onLeader;
 
 		final SimulatedJob job;
 
@@ -172,13 +206,13 @@ final class SimulatedInstance {
 
 		final long begin = now();
 
+		long gotThread = now();
+
 		long end = Long.MAX_VALUE;
 
-		boolean outlastedTerm;
-
-		boolean interrupted;
-
-		Run(SimulatedJob job, long due) {
+		Run(SimulatedJob job, long due, boolean onLeader) {
+			this.instance.runs.add(this);
+			this.onLeader = onLeader;
 			this.job = job;
 			this.due = due;
 		}

@@ -1,15 +1,10 @@
 package io.macula.gossip.leader.election;
 
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Random;
 
-import io.macula.gossip.leader.job.CronSchedule;
-import io.macula.gossip.leader.job.DeclaredJob;
-import io.macula.gossip.leader.job.FirstRun;
 import io.macula.gossip.leader.job.Job;
-
-import org.springframework.scheduling.support.CronExpression;
+import io.macula.gossip.leader.job.Triggers;
 
 /**
  * A simulated scheduled job or start-up task. Times are in milliseconds.
@@ -42,14 +37,11 @@ record SimulatedJob(String name, String work, Kind kind, long period, long durat
 	}
 
 	Job toJob() {
-		boolean recurring = this.kind != Kind.START_UP;
-		return new Job(this.name, (this.kind != Kind.CRON) ? new FirstRun(recurring, "", recurring) : null, null, null);
+		return new Job(this.name, new Triggers(this.kind == Kind.START_UP, false, this.kind != Kind.START_UP));
 	}
 
-	DeclaredJob declaration() {
-		return new DeclaredJob(this.name, this.kind == Kind.START_UP,
-				(this.kind != Kind.CRON) ? List.of() : List.of(new CronSchedule(this.name,
-						CronExpression.parse("*/" + this.period / 1000 + " * * * * *"), ZoneOffset.UTC, null)));
+	String cron() {
+		return "*/" + this.period / 1000 + " * * * * *";
 	}
 
 	enum Kind {

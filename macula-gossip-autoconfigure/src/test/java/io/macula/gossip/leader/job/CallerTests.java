@@ -51,15 +51,15 @@ class CallerTests {
 		.withBean(Leadership.class, () -> mock(Leadership.class))
 		.withUserConfiguration(Application.class);
 
-	private static Caller caller() {
+	private static Caller.Kind caller() {
 		ProxyMethodInvocation call = mock(ProxyMethodInvocation.class);
 		given(call.getArguments()).willReturn(new Object[0]);
-		return Caller.of(call);
+		return Caller.of(call).kind();
 	}
 
 	@Test
 	void callStackShouldRevealWhatTriggeredAJob() {
-		assertThat(caller()).isEqualTo(Caller.APPLICATION);
+		assertThat(caller()).isEqualTo(Caller.Kind.APPLICATION);
 		this.contextRunner.run((context) -> {
 			Application application = context.getBean(Application.class);
 			Leadership leadership = context.getBean(Leadership.class);
@@ -68,21 +68,21 @@ class CallerTests {
 			context.publishEvent(new LeadershipGrantedEvent(leadership));
 			context.getBean(ClusterEventPublisher.class).publish(new Note("hello"));
 			Awaitility.await().until(() -> application.callers().size() == 4);
-			assertThat(application.callers()).isEqualTo(Map.of("scheduled", Caller.TRIGGER, "reactive", Caller.TRIGGER,
-					"runner", Caller.CATCH_UP, "event", Caller.CLUSTER));
+			assertThat(application.callers()).isEqualTo(Map.of("scheduled", Caller.Kind.SCHEDULER, "reactive", Caller.Kind.SCHEDULER,
+					"runner", Caller.Kind.POSTPONED, "event", Caller.Kind.CLUSTER));
 		});
 	}
 
 	@Test
 	void membershipListenerShouldBeClassifiedAsAClusterCaller() {
-		List<Caller> callers = new ArrayList<>();
+		List<Caller.Kind> callers = new ArrayList<>();
 		Log logger = LogFactory.getLog(getClass());
 		new EventDispatcher(Runnable::run, 1, List.of(() -> List.of((event) -> callers.add(caller()))), List.of(),
 				logger, new RateLimitedLog(logger, System::nanoTime), () -> {
 				})
 			.dispatch(new NodeUpEvent(mock(GossipClusterService.class),
 					GossipNode.builder(NodeName.of("a@127.0.0.1")).build()));
-		assertThat(callers).containsExactly(Caller.CLUSTER);
+		assertThat(callers).containsExactly(Caller.Kind.CLUSTER);
 	}
 
 	@ClusterEvent("caller-note")
@@ -93,9 +93,9 @@ class CallerTests {
 	@EnableScheduling
 	static class Application implements CommandLineRunner {
 
-		private final Map<String, Caller> callers = new ConcurrentHashMap<>();
+		private final Map<String, Caller.Kind> callers = new ConcurrentHashMap<>();
 
-		Map<String, Caller> callers() {
+		Map<String, Caller.Kind> callers() {
 			return this.callers;
 		}
 

@@ -1,4 +1,4 @@
-package io.macula.gossip.leader.job;
+package io.macula.gossip.leader.gate;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -7,8 +7,8 @@ import io.macula.gossip.leader.Leadership;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a job may run on this instance. Jobs are identified by
- * {@link Job#name()}. An application's own {@link Leadership} shares no job state, and
+ * Decides whether a job may run on this instance. A job is a {@code @LeaderOnly}
+ * method, named by its bean and signature. An application's own {@link Leadership} shares no job state, and
  * gets the default methods.
  */
 public interface JobGate {
@@ -19,15 +19,43 @@ public interface JobGate {
 	boolean mayBegin(String job);
 
 	/**
+	 * Return whether this instance leads.
+	 */
+	default boolean leads() {
+		return mayBegin("");
+	}
+
+	/**
 	 * Begin a job, which counts as running until {@link #end}.
-	 * @param cron whether the call comes from a cron trigger
 	 * @return {@code false} if it may not begin
 	 */
-	default boolean begin(String job, boolean cron) {
+	default boolean begin(String job) {
 		return mayBegin(job);
 	}
 
+	/**
+	 * Begin a further job of a run that has begun, whoever leads now.
+	 */
+	default void join(String job) {
+	}
+
 	default void end(String job) {
+	}
+
+	default TaskLedger tasks() {
+		return new TaskLedger() {
+
+			@Override
+			public @Nullable Start beginTriggered(TaskName task, String job, long due) {
+				return begin(job) ? (mayWait) -> true : null;
+			}
+
+			@Override
+			public boolean beginPeriodic(TaskName task, String job) {
+				return begin(job);
+			}
+
+		};
 	}
 
 	/**
@@ -66,10 +94,9 @@ public interface JobGate {
 	}
 
 	/**
-	 * Return whether this instance is a candidate whose first election is hardly over.
+	 * Wait for this instance's first election, but only while its node is joining.
 	 */
-	default boolean isStarting() {
-		return false;
+	default void awaitFirstElection() {
 	}
 
 	/**
@@ -81,7 +108,7 @@ public interface JobGate {
 	}
 
 	/**
-	 * A call that no cron trigger made was skipped, and will not be repeated.
+	 * A call outside a task was skipped, and will not be repeated.
 	 * @param shared whether a leader would have got the same call
 	 */
 	default void dropped(String job, boolean shared) {
@@ -126,18 +153,11 @@ public interface JobGate {
 	}
 
 	/**
-	 * Return whether another leader has started a job since this instance joined.
-	 */
-	default boolean wasStartedElsewhere(String job) {
-		return false;
-	}
-
-	/**
 	 * Return the gate of a leadership.
-	 * @param whileLeading runs whenever further jobs may be able to begin
+	 * @param afterStep runs after each step of the election, when further jobs may be able to begin
 	 */
-	static JobGate of(Leadership leadership, Runnable whileLeading) {
-		return (leadership instanceof Source election) ? election.jobGate(whileLeading)
+	static JobGate of(Leadership leadership, Runnable afterStep) {
+		return (leadership instanceof Source election) ? election.jobGate(afterStep)
 				: (job) -> leadership.isLeader();
 	}
 
@@ -146,7 +166,7 @@ public interface JobGate {
 	 */
 	interface Source {
 
-		JobGate jobGate(Runnable whileLeading);
+		JobGate jobGate(Runnable afterStep);
 
 	}
 

@@ -1,0 +1,272 @@
+package io.macula.gossip.leader.task;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+import io.macula.gossip.leader.gate.JobGate;
+import io.macula.gossip.leader.gate.TaskLedger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of a scheduler's task. Its first {@code @LeaderOnly} call decides for all its
+ * calls, so the run happens as a whole or not at all. Thread-safe, because an {@code @Async}
+ * method or a {@code Mono} can make its call on another thread, and after the task has
+ * returned.
+ */
+public final class TaskRun {
+
+	/** How long the decision outlasts a change of the lead. A task may never return. */
+	private static final Duration GRACE = Duration.ofSeconds(30);
+
+	private static final ThreadLocal<@Nullable TaskRun> current = new ThreadLocal<>();
+
+	private final TrackedTask task;
+
+	private final @Nullable Instant due;
+
+	private final boolean late;
+
+	private final Instant startedAt;
+
+	private final Thread thread = Thread.currentThread();
+
+	/** No monitor, because the first call waits for the other candidates. */
+	private final ReentrantLock lock = new ReentrantLock();
+
+	/** What ends when the task returns. */
+	private final List<Runnable> holds = new ArrayList<>(2);
+
+	private State state = State.NO_CALL;
+
+	private TaskLedger.@Nullable Start start;
+
+	private @Nullable String firstJob;
+
+	/** When the lead last agreed with the decision. */
+	private long agreedAt;
+
+	private volatile boolean called;
+
+	private boolean ended;
+
+	TaskRun(TrackedTask task, @Nullable Instant due, boolean late) {
+		this.task = task;
+		this.due = due;
+		this.late = late;
+		DueTimes dueTimes = task.schedule().dueTimes();
+		this.startedAt = (dueTimes != null) ? dueTimes.now() : Instant.EPOCH;
+	}
+
+	/**
+	 * Return the run that this thread is in.
+	 */
+	public static @Nullable TaskRun current() {
+		return current.get();
+	}
+
+	/**
+	 * Run the task's body on this thread, and end this run.
+	 */
+	void execute(Runnable body) {
+		TaskRun outer = current.get();
+		current.set(this);
+		try {
+			body.run();
+		}
+		finally {
+			current.set(outer);
+			end();
+		}
+	}
+
+	/**
+	 * Return its due time, unless the times of its task differ between instances.
+	 */
+	public @Nullable Instant due() {
+		return this.due;
+	}
+
+	/**
+	 * Return when it got its thread, if it has a due time.
+	 */
+	Instant startedAt() {
+		return this.startedAt;
+	}
+
+	/**
+	 * Return whether it stands for a run that was skipped.
+	 */
+	public boolean isLate() {
+		return this.late;
+	}
+
+	/**
+	 * Return whether its task runs once, and so is a start-up task.
+	 */
+	public boolean isOnce() {
+		return this.task.schedule().isOnce();
+	}
+
+	public boolean belongsTo(TrackedTasks tasks) {
+		return this.task.tasks() == tasks;
+	}
+
+	/**
+	 * A call has been made, although it may not be decided until later.
+	 */
+	public void called() {
+		this.called = true;
+	}
+
+	/**
+	 * Make the part of {@link #begin} that does not wait.
+	 * @return whether the rest will not wait either
+	 */
+	public boolean propose(String job) {
+		this.lock.lock();
+		try {
+			if (this.state == State.NO_CALL) {
+				this.called = true;
+				this.firstJob = job;
+				if (!this.ended) {
+					this.task.tasks().deciding(this);
+				}
+				this.start = this.task.begin(this, job);
+				this.state = State.PROPOSED;
+			}
+			return this.start == null || this.start.isDecided();
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	/**
+	 * Return whether a call may proceed. If so, {@link JobGate#end} must follow.
+	 * @param mayWait whether this thread may wait for the other candidates
+	 * @param hold lets a stop wait for the task, and returns what ends that
+	 */
+	public boolean begin(String job, boolean mayWait, Supplier<Runnable> hold) {
+		this.lock.lock();
+		try {
+			propose(job);
+			if (this.state == State.PROPOSED) {
+				decide(mayWait, hold);
+			}
+			expireIfOld();
+			if (this.state == State.ADMITTED) {
+				gate().join(job);
+			}
+			if (this.ended) {
+				release();
+			}
+			return this.state == State.ADMITTED || (this.state == State.EXPIRED && gate().begin(job));
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	private void decide(boolean mayWait, Supplier<Runnable> hold) {
+		String job = Objects.requireNonNull(this.firstJob);
+		TaskLedger.Start start = this.start;
+		this.start = null;
+		if (start == null) {
+			this.state = this.task.skipped(this, job) ? State.SKIPPED : State.RAN_ELSEWHERE;
+		}
+		else if (start.await(mayWait)) {
+			this.state = State.ADMITTED;
+			// The first job counts as running between the calls too
+			this.holds.add(() -> gate().end(job));
+			if (!this.ended && this.thread == Thread.currentThread()) {
+				this.holds.add(hold.get());
+			}
+			this.task.started();
+		}
+		else {
+			this.state = State.RAN_ELSEWHERE;
+			gate().end(job);
+			this.task.abandoned(Objects.requireNonNull(this.due), job);
+		}
+		this.agreedAt = this.task.tasks().nanoTime();
+	}
+
+	/**
+	 * Let the decision expire if its time is up, without waiting for a call in progress.
+	 */
+	void step() {
+		if (this.lock.tryLock()) {
+			try {
+				expireIfOld();
+			}
+			finally {
+				this.lock.unlock();
+			}
+		}
+	}
+
+	private void expireIfOld() {
+		if (this.state != State.ADMITTED && this.state != State.SKIPPED) {
+			return;
+		}
+		long now = this.task.tasks().nanoTime();
+		boolean admitted = this.state == State.ADMITTED;
+		if (admitted == gate().leads()) {
+			this.agreedAt = now;
+		}
+		else if (now - this.agreedAt > GRACE.toNanos()) {
+			this.state = State.EXPIRED;
+			release();
+		}
+	}
+
+	/**
+	 * Return whether each call now decides for itself.
+	 */
+	public boolean hasExpired() {
+		this.lock.lock();
+		try {
+			return this.state == State.EXPIRED;
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	/**
+	 * The task has returned.
+	 */
+	public void end() {
+		this.lock.lock();
+		try {
+			this.ended = true;
+			// First, so that a successor learns of the end together with its due times
+			this.task.ended(this, this.called, !this.holds.isEmpty());
+			release();
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	private void release() {
+		this.holds.forEach(Runnable::run);
+		this.holds.clear();
+	}
+
+	private JobGate gate() {
+		return this.task.tasks().gate();
+	}
+
+	private enum State {
+
+		NO_CALL, PROPOSED, ADMITTED, SKIPPED, RAN_ELSEWHERE, EXPIRED
+
+	}
+
+}
