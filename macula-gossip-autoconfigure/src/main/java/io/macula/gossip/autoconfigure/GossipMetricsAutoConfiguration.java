@@ -90,7 +90,7 @@ public final class GossipMetricsAutoConfiguration {
 			ObjectProvider<GossipClusterService> cluster) {
 		return (registry) -> leadership.ifUnique((found) -> cluster.ifUnique(
 				(service) -> FunctionCounter.builder("macula.gossip.leader.missed", found, GossipLeadership::missedRuns)
-					.description("Cron runs that were, or may have been, missed before this instance took the lead")
+					.description("Cron runs that were, or may have been, missed")
 					.tag("cluster", String.valueOf(service.getCluster()))
 					.register(registry)));
 	}

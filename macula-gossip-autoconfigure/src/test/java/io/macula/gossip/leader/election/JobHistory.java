@@ -132,7 +132,10 @@ final class JobHistory {
 				.filter((begin) -> begin >= due)
 				.findFirst()
 				.orElse(Long.MAX_VALUE);
-			require(covered || reported.containsKey(due) || leaderLackedJob(job, due, next)
+			// Until a leader has started a task, the instances share no time from which to
+			// count, and each counts from its own start
+			boolean beforeTheFirstRunner = due <= (runs.isEmpty() ? lastStart() : runs.get(0).instance.startedAt);
+			require(covered || beforeTheFirstRunner || reported.containsKey(due) || leaderLackedJob(job, due, next)
 					|| overlaps(this.separations, due, next)
 					|| overlaps(this.forgotten.getOrDefault(job, List.of()), due, next),
 					"A cron job neither ran nor was reported as missed: %s at %d", job, due);
@@ -175,6 +178,10 @@ final class JobHistory {
 			}
 		}
 		return false;
+	}
+
+	private long lastStart() {
+		return this.instances.get(this.instances.size() - 1).startedAt;
 	}
 
 	private boolean isFaultFree(long from, long to) {

@@ -87,9 +87,8 @@ class JobSimulationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "true,20000,1", "false,0,0" })
-	void newLeaderShouldDelayAnUnfinishedJobOnlyIfThePreviousLeaderLeftGracefully(boolean left, long skipped,
-			int warnings) {
+	@CsvSource({ "true,20000", "false,0" })
+	void newLeaderShouldDelayAnUnfinishedJobOnlyIfThePreviousLeaderLeftGracefully(boolean left, long skipped) {
 		SimulatedJob export = new SimulatedJob("export", SimulatedJob.Kind.CRON, 2_000, 600_000);
 		SimulatedInstance leader = start(export);
 		SimulatedInstance successor = start(export);
@@ -102,8 +101,7 @@ class JobSimulationTests {
 		long down = this.application.cluster.millis();
 		this.application.run(30_000);
 		assertThat(successor.runs.get(0).begin - down).isBetween(skipped, skipped + 3_000);
-		assertThat(successor.node.log).hasSize(warnings)
-			.allMatch((line) -> line.matches("WARN .* runs of export.*missed.*"));
+		assertThat(successor.node.log).singleElement().asString().matches("WARN .* runs of export.*missed.*");
 	}
 
 	@Test
@@ -117,16 +115,16 @@ class JobSimulationTests {
 	}
 
 	@Test
-	void newLeaderShouldReportACronRunAsMissedIfThePreviousLeaderStoppedBeforeRunningIt() {
+	void newLeaderShouldStartACronRunLateIfThePreviousLeaderStoppedBeforeRunningIt() {
 		SimulatedInstance leader = start(CRON);
 		SimulatedInstance follower = start(CRON);
 		leader.keepBusy(15_000);
 		this.application.run(12_000);
 		leader.node.stop();
 		this.application.run(3_000);
-		assertThat(follower.node.log).singleElement()
-			.asString()
-			.matches("WARN The run of report, due at \\S+, was missed\\. .*");
+		assertThat(this.application.history.runs()).singleElement()
+			.matches((run) -> run.instance == follower && run.due == CRON.dueAt(run.begin));
+		assertThat(follower.node.log).isEmpty();
 	}
 
 	@Test
@@ -137,9 +135,11 @@ class JobSimulationTests {
 		SimulatedInstance apart = start(CRON);
 		apart.node.side = 1;
 		this.application.run(23_000);
-		leader.node.pause(80);
-		this.application.run(8_000);
-		assertThat(apart.runs).hasSize(1);
+		leader.keepBusy(60_000);
+		this.application.run(25_000);
+		leader.node.stop();
+		this.application.run(3_000);
+		assertThat(successor.runs).hasSize(1);
 		assertThat(successor.node.log).singleElement().asString().contains("may have been missed");
 	}
 

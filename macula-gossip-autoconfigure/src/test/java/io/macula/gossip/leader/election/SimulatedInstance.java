@@ -53,6 +53,9 @@ final class SimulatedInstance {
 
 	private final LeaderJobs rules;
 
+	/** Records each run that is waiting for the others to learn of it. */
+	private final Map<TaskRun, Runnable> announced = new LinkedHashMap<>();
+
 	SimulatedInstance(SimulatedElection cluster, List<SimulatedJob> version, int threads) {
 		this.node = cluster.join(0);
 		this.clock = cluster::millis;
@@ -122,6 +125,8 @@ final class SimulatedInstance {
 
 	void exited() {
 		this.rules.close();
+		// The others cannot tell a crash just before a run from one in its first moment
+		this.announced.values().forEach(Runnable::run);
 		this.runs.stream().filter((run) -> run.end > now()).forEach((run) -> run.end = now());
 	}
 
@@ -147,7 +152,9 @@ final class SimulatedInstance {
 	 * Keep the thread until the others know of a run, as its first call does.
 	 */
 	private void awaitOthers(SimulatedJob job, TaskRun task, boolean onLeader, long since, Runnable then) {
+		this.announced.remove(task);
 		if (!task.propose(job.name()) && now() - since < MAX_WAIT) {
+			this.announced.put(task, () -> new Run(job, task.due().toEpochMilli(), onLeader).gotThread = since);
 			this.scheduler.occupy(now() + 1, () -> awaitOthers(job, task, onLeader, since, then));
 		}
 		else if (begin(job, task)) {

@@ -137,7 +137,7 @@ class JobCallerContractTests {
 	 * in progress.
 	 */
 	@Test
-	void whenAJobCallsAnotherJobThatIsCatchingUpShouldSkipTheCallAndWarn(CapturedOutput output) throws Exception {
+	void callOfAJobDuringItsLateRunShouldRunAsInPlainSpring(CapturedOutput output) throws Exception {
 		ApplicationContext leader = start(Slow.class);
 		Slow job = leader.getBean(Slow.class);
 		try {
@@ -145,12 +145,11 @@ class JobCallerContractTests {
 			job.refresh();
 			assertThat(runs(leader)).hasSize(2);
 
-			new ScheduledMethodRunnable(job, Slow.class.getDeclaredMethod("refresh")).run();
-			assertThat(Warnings.in(output)).isEmpty();
+			
 			Runnable anotherJob = () -> job.refresh();
 			new ScheduledMethodRunnable(anotherJob, Runnable.class.getMethod("run")).run();
-			assertThat(runs(leader)).hasSize(2);
-			assertThat(Warnings.in(output)).singleElement().asString().contains("refresh()", "catch-up run");
+			assertThat(runs(leader)).hasSize(3);
+			assertThat(Warnings.in(output)).isEmpty();
 		}
 		finally {
 			job.release();

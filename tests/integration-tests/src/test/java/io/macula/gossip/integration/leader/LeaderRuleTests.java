@@ -175,11 +175,8 @@ class LeaderRuleTests {
 		// The second instance must take over as soon as the LeadershipRevokedEvent
 		// listener returns. The 10 s limit keeps the test from passing merely because the
 		// 20 s handover timeout expired.
-		Awaitility.await()
-			.atMost(Duration.ofSeconds(10))
-			.untilAsserted(() -> assertThat(output.getOut()).containsPattern("WARN.*were missed"));
-		// The election logs that warning just before it publishes its outcome
-		Awaitility.await().atMost(Duration.ofSeconds(5)).until(second::isLeader);
+		Awaitility.await().atMost(Duration.ofSeconds(10)).until(second::isLeader);
+		Awaitility.await().untilAsserted(() -> assertThat(output.getOut()).containsPattern("WARN.*(was|were) missed"));
 	}
 
 	@ParameterizedTest
