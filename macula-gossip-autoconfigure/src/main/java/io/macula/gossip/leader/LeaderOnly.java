@@ -16,13 +16,20 @@ import org.springframework.aot.hint.annotation.Reflective;
  * running until it completes. As with {@code @Transactional}, a call from within the same
  * bean is not intercepted.
  * <p>
+ * A run that a failover or a deployment skips starts late, once. The new leader submits
+ * the whole task to its scheduler, including its work outside this method. That applies
+ * to {@code @Scheduled} methods and the tasks of a {@code SchedulingConfigurer}, but not
+ * to a task that is given directly to a {@code TaskScheduler}. Only the latest
+ * {@code cron} run starts late, within ten minutes, and the others are reported. A
+ * {@code fixedDelay} or {@code fixedRate} job starts late unless a leader has started it
+ * since the instance joined. A run's first call decides for all its calls, until 30
+ * seconds after the lead changes. For long jobs, raise
+ * {@code spring.task.scheduling.pool.size}.
+ * <p>
  * A start-up task, such as a runner, a listener for {@code ApplicationReadyEvent} or a
  * job with only {@code initialDelay}, runs once on each instance that comes to lead, so
- * it must be safe to repeat. These run in their usual order, on a background thread. The
- * skipped first run of a {@code fixedDelay} or {@code fixedRate} job is caught up when
- * the instance leads, unless a leader has started the job since the instance joined.
- * Missed {@code cron} runs are reported, and not caught up, because a partition could
- * then make them run twice.
+ * it must be safe to repeat. Runners and listeners run in their usual order, on a
+ * background thread.
  * <p>
  * An {@code @Async} job checks for leadership when its thread starts it. A follower that
  * skips a {@code @Transactional} job opens no transaction. A {@code @Retryable} job
