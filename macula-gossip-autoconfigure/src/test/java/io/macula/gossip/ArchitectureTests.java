@@ -43,11 +43,13 @@ class ArchitectureTests {
 			"autoconfigure", "autoconfigure.check", "autoconfigure.lifecycle", "autoconfigure.metadata",
 			"autoconfigure.condition", "autoconfigure.binding", "autoconfigure.handler", "autoconfigure.scan",
 			"actuate", "beam", "grpc", "cloud", "cache.annotation", "cache.direct", "cache.eviction", "cache.marks",
-			"cache.coverage", "cache.store", "cache.key", "cache", "bus", "leader.election", "leader.job", "leader.task", "leader.gate", "leader", "event", "hazelcast", "broadcast", "reactive", "service", "service.runtime", "service.linking",
-			"service.loop", "service.dispatch", "service.diagnostics", "service.config", "service.peers", "transport",
-			"multicast", "distribution.node", "distribution.process", "distribution.link", "distribution",
-			"distribution.tls", "distribution.frame", "distribution.epmd", "distribution.handshake", "membership",
-			"announcement", "json", "message", "etf", "support", "net", "concurrent");
+			"cache.coverage", "cache.store", "cache.key", "cache", "bus", "leader.election", "leader.job",
+			"leader.task", "leader.gate", "leader", "event", "hazelcast", "broadcast", "reactive", "service",
+			"service.runtime", "service.linking", "service.loop", "service.dispatch", "service.diagnostics",
+			"service.config", "service.peers", "transport", "multicast", "distribution.node", "distribution.process",
+			"distribution.link", "distribution", "distribution.tls", "distribution.frame", "distribution.epmd",
+			"distribution.handshake", "membership", "announcement", "json", "message", "etf", "support", "net",
+			"concurrent");
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())

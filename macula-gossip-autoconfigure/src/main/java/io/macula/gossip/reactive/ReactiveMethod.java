@@ -147,11 +147,12 @@ public record ReactiveMethod(Method method, boolean suspending) {
 
 		private static Flux<Object> run(Subscription subscription) {
 			AtomicBoolean cancelled = new AtomicBoolean();
-			return Flux.using(subscription::end, (end) -> make(subscription.call()), (end) -> end.accept(cancelled.get()))
+			return Flux
+				.using(subscription::end, (end) -> make(subscription.call()), (end) -> end.accept(cancelled.get()))
 				.doOnCancel(() -> cancelled.set(true));
 		}
 
-	private static Flux<Object> make(Call call) {
+		private static Flux<Object> make(Call call) {
 			try {
 				return toFlux(call.make());
 			}

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shares the cron runs with instances of the baseline, for one release. They know a run by
- * its method, expression and zone, and only that of a {@code @Scheduled} method. Not
+ * Shares the cron runs with instances of the baseline, for one release. They know a run
+ * by its method, expression and zone, and only that of a {@code @Scheduled} method. Not
  * thread-safe.
  */
 final class BaselineCronRuns {
@@ -38,8 +38,8 @@ final class BaselineCronRuns {
 
 	/**
 	 * Take an instance's report.
-	 * @param limit the latest time that counts. A follower also accounts for the runs of a
-	 * leader whose schedules it does not know.
+	 * @param limit the latest time that counts. A follower also accounts for the runs of
+	 * a leader whose schedules it does not know.
 	 */
 	void merge(Map<String, Long> report, long limit) {
 		report.forEach((key, time) -> {
@@ -54,8 +54,8 @@ final class BaselineCronRuns {
 	}
 
 	/**
-	 * Return the time up to which such a leader has started the runs of a task. It does not
-	 * report those of other tasks, so it may have started any.
+	 * Return the time up to which such a leader has started the runs of a task. It does
+	 * not report those of other tasks, so it may have started any.
 	 */
 	long takenUntil(@Nullable String key) {
 		Map<String, Long> zones = this.schedules.get(key);

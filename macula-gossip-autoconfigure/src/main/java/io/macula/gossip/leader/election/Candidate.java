@@ -151,7 +151,8 @@ final class Candidate {
 		NodeName leader = (election != null) ? election.leader(now) : null;
 		this.log.leaderIs(leader);
 		this.jobs.taskTimes()
-			.follow((election != null && leader != null) ? election.jobs().reportOf(leader) : null, this.wallClock.getAsLong());
+			.follow((election != null && leader != null) ? election.jobs().reportOf(leader) : null,
+					this.wallClock.getAsLong());
 		if (view != null && election != null && active) {
 			this.warnings.check(election, view.cluster(), now);
 			this.missedRunTracker.check(election, now);
@@ -163,7 +164,7 @@ final class Candidate {
 		this.steppedAt = now;
 		this.settled = election != null && election.claim().hasTicket() && election.leader(now) != null
 				&& this.handover == null && !this.pauseCheck.isPending(now) && this.lostLeaders.isEmpty();
-		
+
 	}
 
 	/**
@@ -244,7 +245,7 @@ final class Candidate {
 			this.missedRunTracker.granted(leading);
 			this.listeners.publish(true);
 		}
-		
+
 		if (this.handover != null && this.handover.tryEnd(this.listeners, this.jobs, this.logger, now)) {
 			this.handover = null;
 			this.handedOverAt = now;

@@ -149,9 +149,9 @@ final class ElectionLoop {
 	}
 
 	/**
-	 * Return whether a scheduler's call should wait, because this node is joining and knows
-	 * of no leader yet. The election ends just after the joining. The wait is limited, because
-	 * the application's start-up may be waiting for that call.
+	 * Return whether a scheduler's call should wait, because this node is joining and
+	 * knows of no leader yet. The election ends just after the joining. The wait is
+	 * limited, because the application's start-up may be waiting for that call.
 	 */
 	boolean awaitsFirstElection() {
 		long now = now();

@@ -8,12 +8,14 @@ import io.macula.gossip.leader.gate.TaskName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shares the runs of the scheduler's tasks with the other candidates. It uses the runner's
- * lock. Thread-safe.
+ * Shares the runs of the scheduler's tasks with the other candidates. It uses the
+ * runner's lock. Thread-safe.
  */
 final class ElectionTaskLedger implements TaskLedger {
 
-	/** How many timeouts of a call a leader waits for candidates that are up and silent. */
+	/**
+	 * How many timeouts of a call a leader waits for candidates that are up and silent.
+	 */
 	private static final int MAX_WAITS = 4;
 
 	private final ElectionJobGate.Runner runner;
@@ -191,13 +193,17 @@ final class ElectionTaskLedger implements TaskLedger {
 		public boolean isDecided() {
 			synchronized (ElectionTaskLedger.this.runner) {
 				Election election = this.election;
-				return election == null || isKnownToMost(election) || election != ElectionTaskLedger.this.candidate.election()
+				return election == null || isKnownToMost(election)
+						|| election != ElectionTaskLedger.this.candidate.election()
 						|| election.peers().stream().allMatch((peer) -> election.hasConfirmed(peer, this.version));
 			}
 		}
 
 		private boolean isKnownToMost(Election election) {
-			long confirmed = election.candidates().stream().filter((peer) -> election.hasConfirmed(peer, this.version)).count();
+			long confirmed = election.candidates()
+				.stream()
+				.filter((peer) -> election.hasConfirmed(peer, this.version))
+				.count();
 			return 2 * (1 + confirmed) > this.candidates;
 		}
 

@@ -17,17 +17,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a candidate reports of its jobs to one other candidate.
  *
- * @param started the jobs and periodic tasks that it has started since the two were linked
+ * @param started the jobs and periodic tasks that it has started since the two were
+ * linked
  * @param running the jobs that it still runs although it no longer leads
  * @param inventory its jobs
  * @param holdingCalls whether it holds its calls for silent nodes, because it may be cut
  * off
- * @param dueTimes for each of its tasks with a trigger, the last due time that is accounted
- * for; {@code null} from an instance of the baseline
+ * @param dueTimes for each of its tasks with a trigger, the last due time that is
+ * accounted for; {@code null} from an instance of the baseline
  */
-record JobReport(Set<String> started, Set<String> running, JobInventory inventory, boolean holdingCalls, @Nullable Map<String, Long> dueTimes) {
+record JobReport(Set<String> started, Set<String> running, JobInventory inventory, boolean holdingCalls,
+		@Nullable Map<String, Long> dueTimes) {
 
-	static final JobReport EMPTY = new JobReport(Set.of(), Set.of(), new JobInventory(Set.of(), Map.of(), Set.of()), false, Map.of());
+	static final JobReport EMPTY = new JobReport(Set.of(), Set.of(), new JobInventory(Set.of(), Map.of(), Set.of()),
+			false, Map.of());
 
 	/**
 	 * Maximum number of jobs that are read from other nodes.
@@ -55,7 +58,8 @@ record JobReport(Set<String> started, Set<String> running, JobInventory inventor
 		JobInventory inventory = JobInventory.read(tuple.get(2));
 		// The baseline sends three elements
 		boolean holdingCalls = tuple.size() > 3 && AtomTerm.TRUE.equals(tuple.get(3));
-		return (inventory != null) ? new JobReport(names(tuple.get(0)), names(tuple.get(1)), inventory, holdingCalls, (tuple.size() > 4) ? times(tuple.get(4)) : null) : null;
+		return (inventory != null) ? new JobReport(names(tuple.get(0)), names(tuple.get(1)), inventory, holdingCalls,
+				(tuple.size() > 4) ? times(tuple.get(4)) : null) : null;
 	}
 
 	static Term timesToTerm(Map<String, Long> times) {

@@ -78,8 +78,8 @@ final class LostCalls {
 			.formatted(job);
 		if (this.jobs.declared().containsKey(job) || this.startedHere.contains(job)
 				|| this.jobs.wasStartedElsewhere(job)) {
-			this.logger
-				.info(message + "If each run matters, use @Scheduled or a SchedulingConfigurer, whose skipped runs start late.");
+			this.logger.info(message
+					+ "If each run matters, use @Scheduled or a SchedulingConfigurer, whose skipped runs start late.");
 		}
 		else {
 			this.logger.warn(message

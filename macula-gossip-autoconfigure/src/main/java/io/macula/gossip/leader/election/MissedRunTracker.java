@@ -14,8 +14,8 @@ import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
 
 /**
- * Reports the runs and calls that happen on no instance, and a leader that lacks jobs.
- * It is updated under the election's lock, and read on any thread.
+ * Reports the runs and calls that happen on no instance, and a leader that lacks jobs. It
+ * is updated under the election's lock, and read on any thread.
  */
 final class MissedRunTracker {
 

@@ -71,12 +71,11 @@ final class TaskTimes {
 	void follow(@Nullable JobReport leader, long wallTime) {
 		this.lacked.forEach((task) -> task.lackedUntil = wallTime);
 		Map<String, Long> times = (leader != null) ? leader.dueTimes() : null;
-		this.lacked = (times == null) ? List.of()
-				: this.tasks.entrySet()
-					.stream()
-					.filter((task) -> !times.containsKey(task.getKey()))
-					.map(Map.Entry::getValue)
-					.toList();
+		this.lacked = (times != null) ? this.tasks.entrySet()
+			.stream()
+			.filter((task) -> !times.containsKey(task.getKey()))
+			.map(Map.Entry::getValue)
+			.toList() : List.of();
 		this.lacked.forEach((task) -> task.lackedUntil = wallTime);
 		this.baseline.follow(leader != null && times == null, wallTime);
 	}
@@ -157,8 +156,8 @@ final class TaskTimes {
 		}
 
 		/**
-		 * Return whether a skipped run is still to start. Another task of this name may have
-		 * started its due time here.
+		 * Return whether a skipped run is still to start. Another task of this name may
+		 * have started its due time here.
 		 */
 		boolean isOwed(long due) {
 			return due > accountedUntil() || (hasStarted(due) && due > takenUntil());

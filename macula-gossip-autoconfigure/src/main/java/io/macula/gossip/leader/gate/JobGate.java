@@ -7,9 +7,9 @@ import io.macula.gossip.leader.Leadership;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a job may run on this instance. A job is a {@code @LeaderOnly}
- * method, named by its bean and signature. An application's own {@link Leadership} shares no job state, and
- * gets the default methods.
+ * Decides whether a job may run on this instance. A job is a {@code @LeaderOnly} method,
+ * named by its bean and signature. An application's own {@link Leadership} shares no job
+ * state, and gets the default methods.
  */
 public interface JobGate {
 
@@ -154,11 +154,11 @@ public interface JobGate {
 
 	/**
 	 * Return the gate of a leadership.
-	 * @param afterStep runs after each step of the election, when further jobs may be able to begin
+	 * @param afterStep runs after each step of the election, when further jobs may be
+	 * able to begin
 	 */
 	static JobGate of(Leadership leadership, Runnable afterStep) {
-		return (leadership instanceof Source election) ? election.jobGate(afterStep)
-				: (job) -> leadership.isLeader();
+		return (leadership instanceof Source election) ? election.jobGate(afterStep) : (job) -> leadership.isLeader();
 	}
 
 	/**

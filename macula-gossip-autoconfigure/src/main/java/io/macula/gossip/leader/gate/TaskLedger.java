@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 public interface TaskLedger {
 
 	/**
-	 * Begin the first job of a run that has a due time. If the result is not {@code null},
-	 * {@link JobGate#end} must follow.
+	 * Begin the first job of a run that has a due time. If the result is not
+	 * {@code null}, {@link JobGate#end} must follow.
 	 * @return {@code null} if it may not begin here
 	 */
 	@Nullable Start beginTriggered(TaskName task, String job, long due);
@@ -30,7 +30,8 @@ public interface TaskLedger {
 	}
 
 	/**
-	 * Return whether another leader has started a periodic task since this instance linked.
+	 * Return whether another leader has started a periodic task since this instance
+	 * linked.
 	 */
 	default boolean wasStartedElsewhere(TaskName task, String job) {
 		return false;
@@ -104,7 +105,8 @@ public interface TaskLedger {
 
 		/**
 		 * Wait for the other candidates, and return whether the run may proceed.
-		 * @param mayWait whether this thread may block; if not, it proceeds if this instance leads
+		 * @param mayWait whether this thread may block; if not, it proceeds if this
+		 * instance leads
 		 */
 		boolean await(boolean mayWait);
 

@@ -23,7 +23,8 @@ import org.springframework.aop.ProxyMethodInvocation;
  * that its thread was delivering
  * @param delivering whether its thread delivers membership events; any other may be an
  * event loop
- * @param inJob whether another job has made it, and so has passed the checks for its event
+ * @param inJob whether another job has made it, and so has passed the checks for its
+ * event
  * @param inStartUpTask whether that job is a start-up task
  */
 public record Caller(Kind kind, @Nullable TaskRun run, @Nullable GossipEvent event, boolean delivering, boolean inJob,
@@ -72,7 +73,8 @@ public record Caller(Kind kind, @Nullable TaskRun run, @Nullable GossipEvent eve
 		if (run != null) {
 			run.called();
 		}
-		Kind kind = (event != null) ? Kind.CLUSTER : (run != null) ? Kind.TASK : (outer != null) ? outer.kind : readStack();
+		Kind kind = (event != null) ? Kind.CLUSTER
+				: (run != null) ? Kind.TASK : (outer != null) ? outer.kind : readStack();
 		return new Caller(kind, run, event, delivered != null, outer != null && outer.inJob,
 				outer != null && outer.inStartUpTask);
 	}
@@ -112,8 +114,8 @@ public record Caller(Kind kind, @Nullable TaskRun run, @Nullable GossipEvent eve
 	}
 
 	/**
-	 * Return whether the call runs a start-up task or is part of one, which a stop does not
-	 * wait for. The method can have a recurring schedule too.
+	 * Return whether the call runs a start-up task or is part of one, which a stop does
+	 * not wait for. The method can have a recurring schedule too.
 	 */
 	boolean startsUp(Job job) {
 		Triggers triggers = job.triggers();

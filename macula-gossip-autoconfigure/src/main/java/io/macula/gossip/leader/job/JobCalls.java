@@ -62,7 +62,7 @@ public final class JobCalls {
 		this.jobs = new LeaderJobs((afterStep) -> JobGate.of(beans.getBean(Leadership.class), afterStep),
 				new RetryingExecutor(this.startUp), new RetryingExecutor(this.listeners), System::nanoTime, logger);
 
-	// Only SpringApplication makes a context ready, without which it never leads
+		// Only SpringApplication makes a context ready, without which it never leads
 		boolean application = context.containsLocalBean("springApplicationArguments");
 		this.keepAlive = new KeepAlive(() -> application && this.jobs.owesStartUpTasks(), exitCodes);
 		// Calls that remain at shutdown are reported
@@ -90,8 +90,8 @@ public final class JobCalls {
 		}
 		NodeDown down = departureToHoldFor(job, caller, call);
 		if (down != null) {
-			return invoke(job, caller, call,
-					(subscriber) -> this.jobs.begin(job, down, job.listener() != null, () -> resume(job, caller, call)));
+			return invoke(job, caller, call, (subscriber) -> this.jobs.begin(job, down, job.listener() != null,
+					() -> resume(job, caller, call)));
 		}
 		if (job.reactive() == null && caller.delivering()) {
 			this.jobs.awaitLostLeader();
@@ -100,13 +100,12 @@ public final class JobCalls {
 	}
 
 	/**
-	 * With {@code STOPPED} the other node is alive, and the election may not know yet that
-	 * this one has left. An untrusted node can have any name and metadata.
+	 * With {@code STOPPED} the other node is alive, and the election may not know yet
+	 * that this one has left. An untrusted node can have any name and metadata.
 	 */
 	private boolean isForNoLoss(Job job, Caller caller, ProxyMethodInvocation call) {
-		return caller.event() instanceof NodeDownEvent event
-				&& (event.getReason() == NodeDownReason.STOPPED || (event.getSource() != null
-						&& ServiceInternals.of(event.getSource()).wasOnUntrustedMachine(event)))
+		return caller.event() instanceof NodeDownEvent event && (event.getReason() == NodeDownReason.STOPPED
+				|| (event.getSource() != null && ServiceInternals.of(event.getSource()).wasOnUntrustedMachine(event)))
 				&& (listenedDeparture(job, caller, call) != null || this.jobs.isElectedIn(event.getCluster()));
 	}
 
@@ -240,7 +239,8 @@ public final class JobCalls {
 	}
 
 	/**
-	 * Repeat a call through the bean's proxy, so that all its advice applies, and log its failure.
+	 * Repeat a call through the bean's proxy, so that all its advice applies, and log its
+	 * failure.
 	 * @return what it has thrown, or {@code null}
 	 */
 	private @Nullable Throwable callAgain(Job job, ProxyMethodInvocation call) {

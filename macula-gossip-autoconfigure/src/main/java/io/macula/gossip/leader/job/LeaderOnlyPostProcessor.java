@@ -120,8 +120,8 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	}
 
 	/**
-	 * Spring schedules the tasks once the context is refreshed. A standalone instance skips
-	 * none, so its scheduler stays as it is.
+	 * Spring schedules the tasks once the context is refreshed. A standalone instance
+	 * skips none, so its scheduler stays as it is.
 	 */
 	private void trackTasks() {
 		ConfigurableListableBeanFactory beans = this.context.getBeanFactory();
@@ -139,7 +139,8 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 	}
 
 	private boolean hasLeadership() {
-		return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.context, Leadership.class, true, false).length > 0;
+		return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.context, Leadership.class, true,
+				false).length > 0;
 	}
 
 	private void declareJobs() {

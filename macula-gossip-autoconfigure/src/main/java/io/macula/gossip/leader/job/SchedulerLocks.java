@@ -22,7 +22,8 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Refuses {@link LeaderOnly} on a job that ShedLock locks in the scheduler. That happens
- * before the method is called, so a follower can win the lock and then skip the run. ShedLock finds such a job by its task, which therefore must not be wrapped.
+ * before the method is called, so a follower can win the lock and then skip the run.
+ * ShedLock finds such a job by its task, which therefore must not be wrapped.
  */
 final class SchedulerLocks {
 
@@ -77,7 +78,8 @@ final class SchedulerLocks {
 		ReflectionUtils.doWithMethods(type,
 				(method) -> owners.forEach((owner) -> descriptions.add(owner.getName() + "." + method.getName())),
 				(method) -> ANNOTATIONS.stream()
-					.anyMatch(MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)::isPresent));
+					.anyMatch(MergedAnnotations.from(method,
+							MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)::isPresent));
 	}
 
 	private static boolean proxiesScheduler(BeanFactory beans) {

@@ -69,8 +69,8 @@ public final class DueTimes implements Trigger {
 
 	/**
 	 * Take the due time of the run that is starting.
-	 * @return {@code null} if the instances do not share it. A trigger that counts from its
-	 * own last run gives a time between two seconds.
+	 * @return {@code null} if the instances do not share it. A trigger that counts from
+	 * its own last run gives a time between two seconds.
 	 */
 	synchronized @Nullable Instant take() {
 		Instant latest = now().plus(EARLY);
@@ -99,8 +99,8 @@ public final class DueTimes implements Trigger {
 	}
 
 	/**
-	 * Return the due times after one time, up to and including another. Only a cron trigger
-	 * is asked, because any other may have side effects.
+	 * Return the due times after one time, up to and including another. Only a cron
+	 * trigger is asked, because any other may have side effects.
 	 */
 	List<Instant> between(Instant after, Instant until) {
 		if (!(this.trigger instanceof CronTrigger)) {

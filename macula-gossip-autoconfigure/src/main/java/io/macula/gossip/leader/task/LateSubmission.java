@@ -69,8 +69,8 @@ final class LateSubmission {
 	}
 
 	/**
-	 * A {@code SimpleAsyncTaskScheduler} starts its thread later, and only the future shows
-	 * a failure.
+	 * A {@code SimpleAsyncTaskScheduler} starts its thread later, and only the future
+	 * shows a failure.
 	 */
 	private boolean isLost() {
 		try {

@@ -13,9 +13,9 @@ import io.macula.gossip.leader.gate.TaskName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the due times of one task that had no run. The gap before a run that begins counts
- * as missed, except for the times that fell within the task's own run, which plain Spring
- * skips too. Thread-safe.
+ * Finds the due times of one task that had no run. The gap before a run that begins
+ * counts as missed, except for the times that fell within the task's own run, which plain
+ * Spring skips too. Thread-safe.
  */
 final class MissedDueTimes {
 
@@ -27,7 +27,9 @@ final class MissedDueTimes {
 
 	private final Instant scheduledAt;
 
-	/** The job that the task has last called first; {@code null} before its first call. */
+	/**
+	 * The job that the task has last called first; {@code null} before its first call.
+	 */
 	private volatile @Nullable String job;
 
 	/** Up to here, the task's runs have made no call that could have been missed. */
@@ -75,7 +77,7 @@ final class MissedDueTimes {
 		}
 		Instant covered = lastDueTime(due, this.dueTimes.now());
 		if (admitted) {
-			
+
 			this.ledger.get().accountFor(this.name, covered.toEpochMilli());
 			return covered;
 		}
@@ -132,8 +134,8 @@ final class MissedDueTimes {
 	}
 
 	/**
-	 * The task has been cancelled. If another task of its name has started the due time that
-	 * it was waiting for, no successor runs it.
+	 * The task has been cancelled. If another task of its name has started the due time
+	 * that it was waiting for, no successor runs it.
 	 */
 	void cancelled() {
 		TaskLedger.LastStart started = this.ledger.get().lastStartHere(this.name);

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a scheduler's task. Its first {@code @LeaderOnly} call decides for all its
- * calls, so the run happens as a whole or not at all. Thread-safe, because an {@code @Async}
- * method or a {@code Mono} can make its call on another thread, and after the task has
- * returned.
+ * calls, so the run happens as a whole or not at all. Thread-safe, because an
+ * {@code @Async} method or a {@code Mono} can make its call on another thread, and after
+ * the task has returned.
  */
 public final class TaskRun {
 

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * linked.</li>
  * <li>A task that runs once is owed on each instance that comes to lead.</li>
  * </ul>
- * It has no thread or clock of its own. Thread-safe; it never calls the gate under its own
- * lock.
+ * It has no thread or clock of its own. Thread-safe; it never calls the gate under its
+ * own lock.
  */
 public final class TrackedTask {
 
@@ -66,7 +66,8 @@ public final class TrackedTask {
 		this.schedule = schedule;
 		this.body = body;
 		this.submission = new LateSubmission(() -> scheduler.apply(this::runLate));
-		this.missed = (schedule.dueTimes() != null) ? new MissedDueTimes(name, schedule.dueTimes(), tasks::ledger) : null;
+		this.missed = (schedule.dueTimes() != null) ? new MissedDueTimes(name, schedule.dueTimes(), tasks::ledger)
+				: null;
 	}
 
 	TrackedTasks tasks() {
@@ -82,8 +83,8 @@ public final class TrackedTask {
 	}
 
 	/**
-	 * Make the run that the scheduler has started. As in plain Spring, the task has no other
-	 * run during a late one.
+	 * Make the run that the scheduler has started. As in plain Spring, the task has no
+	 * other run during a late one.
 	 * @return {@code false} if it is left out for that reason
 	 */
 	public boolean run() {

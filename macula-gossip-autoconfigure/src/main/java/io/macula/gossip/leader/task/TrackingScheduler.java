@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
 
 import io.macula.gossip.leader.gate.TaskName;
 import org.jspecify.annotations.Nullable;
-import org.springframework.scheduling.support.CronTrigger;
 
 import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.core.PriorityOrdered;
@@ -20,11 +19,12 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.util.StringUtils;
 
 /**
- * Wraps the scheduler of Spring's {@link ScheduledTaskRegistrar}, so that each task runs as
- * a {@link TrackedTask}. Thread-safe.
+ * Wraps the scheduler of Spring's {@link ScheduledTaskRegistrar}, so that each task runs
+ * as a {@link TrackedTask}. Thread-safe.
  */
 public final class TrackingScheduler implements TaskScheduler {
 
@@ -47,9 +47,9 @@ public final class TrackingScheduler implements TaskScheduler {
 	}
 
 	/**
-	 * Wrap a registrar's scheduler before the application's configurers, which may schedule
-	 * at once, and again after them, because they may replace it. No order comes after a
-	 * configurer that has none, but a registered singleton does.
+	 * Wrap a registrar's scheduler before the application's configurers, which may
+	 * schedule at once, and again after them, because they may replace it. No order comes
+	 * after a configurer that has none, but a registered singleton does.
 	 * @param exempt tests for a task that must reach the scheduler as it is
 	 */
 	public static void install(SingletonBeanRegistry beans, TrackedTasks tasks, Predicate<Runnable> exempt) {
@@ -110,7 +110,8 @@ public final class TrackingScheduler implements TaskScheduler {
 		if (isLeftAlone(body)) {
 			return schedule.apply(body);
 		}
-		return submit(add(body, Objects.toString(period, "once"), null, new Schedule(null, period)), body, schedule::apply);
+		return submit(add(body, Objects.toString(period, "once"), null, new Schedule(null, period)), body,
+				schedule::apply);
 	}
 
 	/**

@@ -359,8 +359,7 @@ class ElectionSimulationTests {
 			List<SimulatedElection.Node> runs = new ArrayList<>();
 			Runnable catchUp = () -> cluster.leaders()
 				.stream()
-				.filter((node) -> !runs.contains(node) && !node.jobs.wasStartedElsewhere(JOB)
-						&& node.gate.begin(JOB))
+				.filter((node) -> !runs.contains(node) && !node.jobs.wasStartedElsewhere(JOB) && node.gate.begin(JOB))
 				.forEach((node) -> {
 					runs.add(node);
 					node.gate.end(JOB);

@@ -126,21 +126,23 @@ final class JobHistory {
 		for (long time = job.dueAt(from) + job.period(); time <= until; time += job.period()) {
 			long due = time;
 			// Plain Spring also skips the times within a task's own run
-			boolean covered = runs.stream().anyMatch((run) -> run.due == due || (run.gotThread <= due && due <= run.end));
+			boolean covered = runs.stream()
+				.anyMatch((run) -> run.due == due || (run.gotThread <= due && due <= run.end));
 			long next = runs.stream()
 				.mapToLong((run) -> run.begin)
 				.filter((begin) -> begin >= due)
 				.findFirst()
 				.orElse(Long.MAX_VALUE);
-			// Until a leader has started a task, the instances share no time from which to
+			// Until a leader has started a task, the instances share no time from which
+			// to
 			// count, and each counts from its own start
 			boolean beforeTheFirstRunner = due <= (runs.isEmpty() ? lastStart() : runs.get(0).instance.startedAt);
 			require(covered || beforeTheFirstRunner || reported.containsKey(due) || leaderLackedJob(job, due, next)
 					|| overlaps(this.separations, due, next)
 					|| overlaps(this.forgotten.getOrDefault(job, List.of()), due, next),
 					"A cron job neither ran nor was reported as missed: %s at %d", job, due);
-			require(!reported.getOrDefault(due, false) || runs.stream().noneMatch((run) -> run.due == due) || !isFaultFree(due, next),
-					"A cron job ran but was reported as missed: %s at %d", job, due);
+			require(!reported.getOrDefault(due, false) || runs.stream().noneMatch((run) -> run.due == due)
+					|| !isFaultFree(due, next), "A cron job ran but was reported as missed: %s at %d", job, due);
 		}
 	}
 

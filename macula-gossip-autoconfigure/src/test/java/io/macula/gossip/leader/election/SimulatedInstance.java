@@ -74,7 +74,8 @@ final class SimulatedInstance {
 				this.startUpThread.schedule(now(), () -> callAtStartUp(job, Caller.Kind.START_UP));
 			}
 			else {
-				new SimulatedTask(job, this.rules.tasks(), this.scheduler, this.clock, (run, then) -> run(job, run, then));
+				new SimulatedTask(job, this.rules.tasks(), this.scheduler, this.clock,
+						(run, then) -> run(job, run, then));
 			}
 		}
 	}
@@ -116,7 +117,8 @@ final class SimulatedInstance {
 	 * whether the method ran.
 	 */
 	boolean callDirectly(SimulatedJob job) {
-		boolean runs = this.rules.begin(this.jobs.get(job), Caller.of(Caller.Kind.APPLICATION, null), false, this, this::ignore);
+		boolean runs = this.rules.begin(this.jobs.get(job), Caller.of(Caller.Kind.APPLICATION, null), false, this,
+				this::ignore);
 		if (runs) {
 			this.rules.end(this.jobs.get(job));
 		}

@@ -62,11 +62,12 @@ final class SimulatedTask {
 	}
 
 	private void scheduleNext() {
-		schedule(switch (this.job.kind()) {
+		long next = switch (this.job.kind()) {
 			case CRON -> nextDueTime();
 			case FIXED_RATE -> this.due + this.job.period();
 			default -> this.clock.millis() + this.job.period();
-		});
+		};
+		schedule(next);
 	}
 
 	private long nextDueTime() {

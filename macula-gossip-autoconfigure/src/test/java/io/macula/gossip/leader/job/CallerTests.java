@@ -68,8 +68,8 @@ class CallerTests {
 			context.publishEvent(new LeadershipGrantedEvent(leadership));
 			context.getBean(ClusterEventPublisher.class).publish(new Note("hello"));
 			Awaitility.await().until(() -> application.callers().size() == 4);
-			assertThat(application.callers()).isEqualTo(Map.of("scheduled", Caller.Kind.SCHEDULER, "reactive", Caller.Kind.SCHEDULER,
-					"runner", Caller.Kind.POSTPONED, "event", Caller.Kind.CLUSTER));
+			assertThat(application.callers()).isEqualTo(Map.of("scheduled", Caller.Kind.SCHEDULER, "reactive",
+					Caller.Kind.SCHEDULER, "runner", Caller.Kind.POSTPONED, "event", Caller.Kind.CLUSTER));
 		});
 	}
 

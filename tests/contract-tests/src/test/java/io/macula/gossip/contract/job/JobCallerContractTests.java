@@ -145,7 +145,6 @@ class JobCallerContractTests {
 			job.refresh();
 			assertThat(runs(leader)).hasSize(2);
 
-			
 			Runnable anotherJob = () -> job.refresh();
 			new ScheduledMethodRunnable(anotherJob, Runnable.class.getMethod("run")).run();
 			assertThat(runs(leader)).hasSize(3);

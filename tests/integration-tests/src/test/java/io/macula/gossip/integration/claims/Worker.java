@@ -25,7 +25,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 @EnableAutoConfiguration
 @EnableScheduling
 @Import(Exports.class)
-class Worker {
+public class Worker {
 
 	/**
 	 * A test can hold the advisory lock of an item, to stop the worker there.

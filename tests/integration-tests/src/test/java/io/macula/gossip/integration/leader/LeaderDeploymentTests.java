@@ -141,7 +141,7 @@ class LeaderDeploymentTests {
 		Awaitility.await().during(Duration.ofMillis(2 * DelayedJob.DELAY)).until(() -> runs.size() == 1);
 		mayEnd.release();
 		Awaitility.await().until(() -> runs.size() == 2);
-		
+
 	}
 
 	@Test
@@ -151,7 +151,7 @@ class LeaderDeploymentTests {
 		ApplicationContext second = start(TwoJobs.class, "second");
 		awaitFollower(second);
 		awaitRuns("invoices", "reports");
-		
+
 		AvailabilityChangeEvent.publish(first, ReadinessState.REFUSING_TRAFFIC);
 		awaitRuns("invoices", "reports", "invoices", "reports");
 	}
