@@ -2,6 +2,7 @@ package io.macula.gossip.compatibility;
 
 import java.time.Duration;
 import java.util.TimeZone;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 import io.macula.gossip.leader.LeaderOnly;
@@ -54,6 +55,8 @@ public class CronJob {
 		// The scheduler may call this method slightly early. Add 20 ms, so that the
 		// printed time is the second for which the call was scheduled.
 		System.out.println("Ran at " + (System.currentTimeMillis() + 20) / 1000);
+		// A late run can start just before a second. It then lasts into that second.
+		LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(25));
 	}
 
 }
