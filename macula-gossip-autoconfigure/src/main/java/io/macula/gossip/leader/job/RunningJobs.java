@@ -64,7 +64,7 @@ public final class RunningJobs {
 		if (run.awaited && cutOff) {
 			report(run);
 		}
-		else if (cancelled && !run.caller.isDirect() && run.caller.kind() != Caller.Kind.POSTPONED) {
+		else if (cancelled && !run.caller.isDirect() && run.job.triggers().isScheduled()) {
 			// Spring does that when it destroys the scheduler or the bean
 			reportUnfinished(run);
 		}

@@ -41,6 +41,10 @@ public record Triggers(boolean startUpCall, boolean once, boolean recurring) {
 			"org.springframework.boot.CommandLineRunner", "afterSingletonsInstantiated",
 			SmartInitializingSingleton.class.getName());
 
+	boolean isScheduled() {
+		return this.once || this.recurring;
+	}
+
 	static Triggers of(Method method, ConfigurableListableBeanFactory beans) {
 		Set<Scheduled> schedules = isSchedulingEnabled(beans)
 				? AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class) : Set.of();
