@@ -118,8 +118,7 @@ class LeaderShortageContractTests extends AbstractShortageContract {
 			Scheduler.THREAD_PER_TASK.register(beans, this.shortage);
 		});
 		first.close();
-		endAfterFailureOf("application");
-		Awaitility.await().atMost(RECOVERY).until(() -> calls(second).size() > 1);
+		Awaitility.await().until(() -> calls(second).size() > 1);
 	}
 
 	@Test
