@@ -61,6 +61,7 @@ public final class JobCalls {
 		this.context = context;
 		this.jobs = new LeaderJobs((afterStep) -> JobGate.of(beans.getBean(Leadership.class), afterStep),
 				new RetryingExecutor(this.startUp), new RetryingExecutor(this.listeners), System::nanoTime, logger);
+		running.awaitTasksWhile(this.jobs.tasks()::arePartwayThroughAJob);
 
 		// Only SpringApplication makes a context ready, without which it never leads
 		boolean application = context.containsLocalBean("springApplicationArguments");

@@ -1,6 +1,7 @@
 package io.macula.gossip.leader.job;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -8,12 +9,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.macula.gossip.Internal;
 import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.leader.task.TaskRun;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +47,17 @@ public final class RunningJobs {
 
 	private @Nullable Long destroyingSince;
 
+	private @Nullable Awaited awaited;
+
+	private BooleanSupplier moreTasks = () -> false;
+
+	/**
+	 * Let a shutdown wait for tasks that have yet to make their call.
+	 */
+	synchronized void awaitTasksWhile(BooleanSupplier moreTasks) {
+		this.moreTasks = moreTasks;
+	}
+
 	/**
 	 * Note that this thread begins a run.
 	 * @return ends the run, and takes whether it was cancelled
@@ -55,6 +69,10 @@ public final class RunningJobs {
 		}
 		else {
 			this.subscriptions.add(run);
+		}
+		if (this.awaited != null && caller.run() != null && !run.startUp) {
+			run.awaited = true;
+			this.awaited.runs.add(run);
 		}
 		return (cancelled) -> end(run, cancelled);
 	}
@@ -89,7 +107,10 @@ public final class RunningJobs {
 			.filter((run) -> run.isReactive() ? !closedBySubscription : run.thread != closer)
 			.toList();
 		runs.forEach((run) -> run.awaited = true);
-		return new Awaited(runs);
+		// The other tasks may need the thread that is closing the context
+		boolean closedByAJob = closedBySubscription || this.calls.containsKey(closer) || TaskRun.current() != null;
+		this.awaited = new Awaited(runs, closedByAJob ? () -> false : this.moreTasks);
+		return this.awaited;
 	}
 
 	/**
@@ -167,8 +188,12 @@ public final class RunningJobs {
 
 		private final List<Run> runs;
 
-		private Awaited(List<Run> runs) {
-			this.runs = runs;
+		/** Not called under the lock, because it takes that of the election. */
+		private final BooleanSupplier moreTasks;
+
+		private Awaited(List<Run> runs, BooleanSupplier moreTasks) {
+			this.runs = new ArrayList<>(runs);
+			this.moreTasks = moreTasks;
 		}
 
 		/**
@@ -176,8 +201,10 @@ public final class RunningJobs {
 		 * @return whether there is nothing to wait for
 		 */
 		public boolean isDone() {
+			boolean more = this.moreTasks.getAsBoolean();
 			synchronized (RunningJobs.this) {
-				return runs().filter(this.runs::contains).allMatch(RunningJobs::isExiting);
+				List<Run> left = runs().filter(this.runs::contains).toList();
+				return left.isEmpty() ? !more : left.stream().allMatch(RunningJobs::isExiting);
 			}
 		}
 
@@ -198,17 +225,17 @@ public final class RunningJobs {
 		 * @param deadline the latest {@link System#nanoTime()} to return at
 		 */
 		public void await(long deadline) {
-			synchronized (RunningJobs.this) {
-				try {
-					while (!isDone() && deadline - System.nanoTime() > 0) {
+			try {
+				while (!isDone() && deadline - System.nanoTime() > 0) {
+					synchronized (RunningJobs.this) {
 						// Nothing signals that a job has called System.exit
 						TimeUnit.NANOSECONDS.timedWait(RunningJobs.this,
 								Math.min(POLL.toNanos(), deadline - System.nanoTime()));
 					}
 				}
-				catch (InterruptedException ex) {
-					Thread.currentThread().interrupt();
-				}
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
 			}
 		}
 

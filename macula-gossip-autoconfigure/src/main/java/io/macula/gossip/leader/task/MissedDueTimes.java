@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.macula.gossip.leader.gate.MissedRuns;
@@ -137,9 +138,9 @@ final class MissedDueTimes {
 	 * The task has been cancelled. If another task of its name has started the due time
 	 * that it was waiting for, no successor runs it.
 	 */
-	void cancelled() {
+	void cancelled(Predicate<Instant> waitingFor) {
 		TaskLedger.LastStart started = this.ledger.get().lastStartHere(this.name);
-		if (started != null && this.dueTimes.isPending(Instant.ofEpochMilli(started.due()))) {
+		if (started != null && waitingFor.test(Instant.ofEpochMilli(started.due()))) {
 			abandoned(Objects.requireNonNullElse(this.job, started.job()), Instant.ofEpochMilli(started.due()));
 		}
 	}

@@ -23,6 +23,9 @@ public final class TaskRun {
 	/** How long the decision outlasts a change of the lead. A task may never return. */
 	private static final Duration GRACE = Duration.ofSeconds(30);
 
+	/** How long an executor may take to begin a call. An outer advice may also drop it. */
+	private static final Duration HAND_OFF = Duration.ofSeconds(1);
+
 	private static final ThreadLocal<@Nullable TaskRun> current = new ThreadLocal<>();
 
 	private final TrackedTask task;
@@ -41,7 +44,7 @@ public final class TaskRun {
 	/** What ends when the task returns. */
 	private final List<Runnable> holds = new ArrayList<>(2);
 
-	private State state = State.NO_CALL;
+	private volatile State state = State.NO_CALL;
 
 	private TaskLedger.@Nullable Start start;
 
@@ -52,7 +55,9 @@ public final class TaskRun {
 
 	private volatile boolean called;
 
-	private boolean ended;
+	private volatile boolean ended;
+
+	private volatile long endedAt;
 
 	TaskRun(TrackedTask task, @Nullable Instant due, boolean late) {
 		this.task = task;
@@ -239,11 +244,22 @@ public final class TaskRun {
 	}
 
 	/**
+	 * Return whether the task is running, or its first call is on the way to another
+	 * thread.
+	 */
+	boolean isUnfinished() {
+		boolean undecided = this.state == State.NO_CALL || this.state == State.PROPOSED;
+		return !this.ended
+				|| (this.called && undecided && this.task.tasks().nanoTime() - this.endedAt < HAND_OFF.toNanos());
+	}
+
+	/**
 	 * The task has returned.
 	 */
 	public void end() {
 		this.lock.lock();
 		try {
+			this.endedAt = this.task.tasks().nanoTime();
 			this.ended = true;
 			// First, so that a successor learns of the end together with its due times
 			this.task.ended(this, this.called, !this.holds.isEmpty());

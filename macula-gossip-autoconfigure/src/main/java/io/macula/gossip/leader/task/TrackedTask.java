@@ -49,6 +49,8 @@ public final class TrackedTask {
 
 	private int running;
 
+	private @Nullable TaskRun lastRun;
+
 	private boolean runningLate;
 
 	private @Nullable Long lateRunEndedAt;
@@ -89,15 +91,24 @@ public final class TrackedTask {
 	 */
 	public boolean run() {
 		DueTimes dueTimes = this.schedule.dueTimes();
-		Instant due = (dueTimes != null) ? dueTimes.take() : null;
+		TaskRun run;
 		synchronized (this) {
+			Instant due = (dueTimes != null) ? dueTimes.take() : null;
 			if (this.runningLate || ((due != null) ? !due.isAfter(this.coveredUntil) : hasWaitedForALateRun())) {
 				return false;
 			}
-			this.running++;
+			run = start(due, false);
 		}
-		this.body.accept(new TaskRun(this, due, false));
+		this.body.accept(run);
 		return true;
+	}
+
+	private synchronized TaskRun start(@Nullable Instant due, boolean late) {
+		TaskRun run = new TaskRun(this, due, late);
+		this.running++;
+		this.runningLate = late;
+		this.lastRun = run;
+		return run;
 	}
 
 	private boolean hasWaitedForALateRun() {
@@ -109,18 +120,47 @@ public final class TrackedTask {
 	private void runLate() {
 		this.submission.started();
 		Skipped run = owed();
-		if (run == null || !this.tasks.mayStart(run.job())) {
+		if (run == null || !mayStart(run)) {
 			return;
 		}
+		TaskRun late;
 		synchronized (this) {
 			if (this.skipped != run || this.running > 0) {
 				return;
 			}
 			this.skipped = null;
-			this.running++;
-			this.runningLate = true;
+			late = start(run.due(), true);
 		}
-		this.body.accept(new TaskRun(this, run.due(), true));
+		this.body.accept(late);
+	}
+
+	/**
+	 * No successor starts a due time that another task of this name has started here.
+	 */
+	private boolean mayStart(Skipped run) {
+		return this.tasks.mayStart(run.job()) || (run.due() != null && run.due().equals(lastStartHere()));
+	}
+
+	private @Nullable Instant lastStartHere() {
+		TaskLedger.LastStart started = this.tasks.ledger().lastStartHere(this.name);
+		return (started != null) ? Instant.ofEpochMilli(started.due()) : null;
+	}
+
+	/**
+	 * Return whether it has yet to finish the due time that has last started here under
+	 * its name.
+	 */
+	boolean isBehindItsName() {
+		Instant due = lastStartHere();
+		synchronized (this) {
+			return due != null && (isWaitingFor(due)
+					|| (this.lastRun != null && due.equals(this.lastRun.due()) && this.lastRun.isUnfinished()));
+		}
+	}
+
+	private synchronized boolean isWaitingFor(Instant due) {
+		return Objects.requireNonNull(this.schedule.dueTimes()).isPending(due)
+				|| (this.skipped != null && due.equals(this.skipped.due()));
 	}
 
 	/**
@@ -187,7 +227,7 @@ public final class TrackedTask {
 	 */
 	boolean step() {
 		Skipped run = owed();
-		if (run != null && this.tasks.mayStart(run.job()) && isIdle()) {
+		if (run != null && mayStart(run) && isIdle()) {
 			this.submission.submit(this.tasks.nanoTime());
 		}
 		return run != null;
@@ -262,7 +302,7 @@ public final class TrackedTask {
 			this.cancelled = true;
 			this.submission.cancel(interrupt);
 			if (this.missed != null) {
-				this.missed.cancelled();
+				this.missed.cancelled(this::isWaitingFor);
 			}
 			this.tasks.remove(this);
 		}

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import io.macula.gossip.leader.gate.JobGate;
 import io.macula.gossip.leader.gate.TaskLedger;
@@ -133,6 +134,18 @@ public final class TrackedTasks {
 	 */
 	public void coverWith(String job) {
 		owing().forEach((task) -> task.coverWith(job));
+	}
+
+	/**
+	 * Return whether several tasks of one name are partway through a due time. A stop
+	 * waits for them, because no successor starts the rest.
+	 */
+	public boolean arePartwayThroughAJob() {
+		return this.triggered.stream()
+			.collect(Collectors.groupingBy(TrackedTask::name))
+			.values()
+			.stream()
+			.anyMatch((job) -> job.size() > 1 && job.stream().anyMatch(TrackedTask::isBehindItsName));
 	}
 
 	/**
