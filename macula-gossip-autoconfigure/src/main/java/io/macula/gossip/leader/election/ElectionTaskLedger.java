@@ -172,6 +172,7 @@ final class ElectionTaskLedger implements TaskLedger {
 			this.sameTerm = task.wasAccountedForIn(term);
 			this.election = election;
 			task.accountFor(due, term);
+			task.announcing(due);
 			if (election != null) {
 				election.renew();
 			}
@@ -218,6 +219,9 @@ final class ElectionTaskLedger implements TaskLedger {
 						|| ElectionTaskLedger.this.leader.getAsBoolean();
 				if (starts) {
 					this.task.started(this.job, this.due);
+				}
+				else {
+					this.task.abandoned(this.due);
 				}
 				return starts;
 			}

@@ -132,6 +132,9 @@ final class TaskTimes {
 
 		private long lackedUntil;
 
+		/** The due time that is accounted for here, although it has yet to start. */
+		private long announced;
+
 		private @Nullable String baselineKey;
 
 		private TaskLedger.@Nullable LastStart lastStart;
@@ -160,7 +163,15 @@ final class TaskTimes {
 		 * have started its due time here.
 		 */
 		boolean isOwed(long due) {
-			return due > accountedUntil() || (hasStarted(due) && due > takenUntil());
+			return due > accountedUntil() || ((hasStarted(due) || due == this.announced) && due > takenUntil());
+		}
+
+		void announcing(long due) {
+			this.announced = due;
+		}
+
+		void abandoned(long due) {
+			this.announced = (this.announced != due) ? this.announced : 0;
 		}
 
 		boolean hasStarted(long due) {
