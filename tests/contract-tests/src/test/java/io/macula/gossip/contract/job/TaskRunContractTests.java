@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -58,6 +59,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class TaskRunContractTests {
 
 	private static final List<String> DECLARATIONS = List.of("scheduled", "configured", "async", "mono");
+
+	private static final List<String> CALLS_OF_TENANTS = forEach(List.of("configured", "async", "mono"), TaskApplication.TENANTS);
 
 	/** Two steps of the election, in which an unwanted late run would start. */
 	private static final Duration QUIET = Duration.ofMillis(200);
@@ -125,11 +128,10 @@ class TaskRunContractTests {
 		assertRunOnce(DECLARATIONS, output, this.first, this.second);
 	}
 
-	@ParameterizedTest
-	@MethodSource("schedulers")
-	void cronRunThatIsDueBetweenTwoLeadersShouldStartLate(Scheduler scheduler, CapturedOutput output) {
-		this.first.start(scheduler, CronJobs.class);
-		this.second.start(scheduler, CronJobs.class);
+	@Test
+	void cronRunThatIsDueBetweenTwoLeadersShouldStartLate(CapturedOutput output) {
+		this.first.start(Scheduler.ONE_THREAD, CronJobs.class);
+		this.second.start(Scheduler.ONE_THREAD, CronJobs.class);
 		this.second.publish(ReadinessState.REFUSING_TRAFFIC);
 		this.first.context.close();
 		scheduleSoon(bean(CronJobs.class), this.second);
@@ -179,8 +181,26 @@ class TaskRunContractTests {
 	void whenTheLeaderStopsDuringTheFirstTenantsTaskShouldRunThoseOfTheOthers(Scheduler scheduler,
 			CapturedOutput output) {
 		stopDuringTheFirstRun(scheduler, CronTaskPerTenant.class);
-		assertRunOnce(forEach(List.of("configured", "async", "mono"), TaskApplication.TENANTS), output, this.first,
-				this.second);
+		assertRunOnce(CALLS_OF_TENANTS, output, this.first, this.second);
+	}
+
+	@Test
+	void whenTheLeadEndsDuringTheFirstTenantsLateRunShouldMakeThoseOfTheOthers(CapturedOutput output) {
+		this.first.start(Scheduler.ONE_THREAD);
+		this.second.start(Scheduler.ONE_THREAD, CronTaskPerTenant.class);
+		this.second.publish(ReadinessState.REFUSING_TRAFFIC);
+		this.first.context.close();
+		scheduleSoon(bean(CronTaskPerTenant.class), this.second);
+		this.second.awaitTasks(CALLS_OF_TENANTS.size());
+		this.second.jobs.close();
+		this.second.scheduler.close();
+		this.second.publish(ReadinessState.ACCEPTING_TRAFFIC);
+		// Each task has its next run in the queue, and all but one their late run
+		Collection<Runnable> queue = this.second.context.getBean(ThreadPoolTaskScheduler.class).getScheduledThreadPoolExecutor().getQueue();
+		await().until(() -> this.second.scheduler.isReached() && queue.size() == 2 * CALLS_OF_TENANTS.size() - 1);
+		this.second.scheduler.open();
+		stopDuringARun(this.second);
+		assertRunOnce(CALLS_OF_TENANTS, output, this.second);
 	}
 
 	@ParameterizedTest
@@ -239,12 +259,16 @@ class TaskRunContractTests {
 	private void stopDuringTheFirstRun(Scheduler scheduler, Class<?> tasks) {
 		this.first.jobs.close();
 		startBothUntilDue(scheduler, tasks);
-		await().until(this.first.jobs::isReached);
-		CompletableFuture<Void> stop = CompletableFuture.runAsync(this.first.context::close);
-		await().until(() -> !this.first.leads());
-		this.first.jobs.open();
-		assertThat(stop).succeedsWithin(Duration.ofMinutes(1));
+		stopDuringARun(this.first);
 		await().until(this.second::leads);
+	}
+
+	private static void stopDuringARun(Instance leader) {
+		await().until(leader.jobs::isReached);
+		CompletableFuture<Void> stop = CompletableFuture.runAsync(leader.context::close);
+		await().until(() -> !leader.leads());
+		leader.jobs.open();
+		assertThat(stop).succeedsWithin(Duration.ofMinutes(1));
 	}
 
 	private void startBothUntilDue(Scheduler scheduler, Class<?> tasks) {

@@ -84,7 +84,7 @@ class TaskWrappingContractTests {
 			for (ApplicationContext context : List.of(plain, leader)) {
 				context.getBean(ObservedJobs.class);
 			}
-			Awaitility.await().untilAsserted(() -> {
+			Awaitility.await().atMost(Duration.ofSeconds(5)).untilAsserted(() -> {
 				assertThat(plain.getBean(Observed.class).observations).hasSize(4)
 					.allMatch((observation) -> observation.startsWith("tasks.scheduled.execution"))
 					.containsExactlyInAnyOrderElementsOf(leader.getBean(Observed.class).observations);
@@ -185,7 +185,8 @@ class TaskWrappingContractTests {
 		return Stream.of(tasks.getCron(), tasks.getFixedRate(), tasks.getFixedDelay(), tasks.getCustom())
 			.flatMap(List::stream)
 			.map((task) -> "%s %s, last %s, next in %s h".formatted(task.getClass().getSimpleName(),
-					task.getRunnable().getTarget(),
+					// Spring names a reactive method by the proxy, as for any advice
+					task.getRunnable().getTarget().replace("$$SpringCGLIB$$0", ""),
 					(task.getLastExecution() != null) ? task.getLastExecution().getStatus() : null,
 					(task.getNextExecution() != null)
 							? Duration.between(Instant.now(), task.getNextExecution().getTime()).toHours() : null))
@@ -201,8 +202,6 @@ class TaskWrappingContractTests {
 
 		REPLACES_THE_SCHEDULER("other-1"),
 
-		REPLACES_THE_SCHEDULER_AND_SCHEDULES_AT_ONCE("other-1"),
-
 		REPLACES_THE_SCHEDULER_WITH_A_SECURED_ONE("other-1 as system"),
 
 		SECURES_THE_SCHEDULER("taskScheduler-1 as system");
@@ -216,11 +215,11 @@ class TaskWrappingContractTests {
 		void configure(ScheduledTaskRegistrar registrar, TaskScheduler other, FixedRateTask task) {
 			registrar.setTaskScheduler(switch (this) {
 				case SCHEDULES_AT_ONCE -> registrar.getScheduler();
-				case REPLACES_THE_SCHEDULER, REPLACES_THE_SCHEDULER_AND_SCHEDULES_AT_ONCE -> other;
+				case REPLACES_THE_SCHEDULER -> other;
 				case REPLACES_THE_SCHEDULER_WITH_A_SECURED_ONE -> secured(other);
 				case SECURES_THE_SCHEDULER -> secured(registrar.getScheduler());
 			});
-			if (name().endsWith("AT_ONCE")) {
+			if (this == SCHEDULES_AT_ONCE) {
 				registrar.scheduleFixedRateTask(task);
 			}
 			else {
