@@ -23,7 +23,9 @@ public final class TaskRun {
 	/** How long the decision outlasts a change of the lead. A task may never return. */
 	private static final Duration GRACE = Duration.ofSeconds(30);
 
-	/** How long an executor may take to begin a call. An outer advice may also drop it. */
+	/**
+	 * How long an executor may take to begin a call. An outer advice may also drop it.
+	 */
 	private static final Duration HAND_OFF = Duration.ofSeconds(1);
 
 	private static final ThreadLocal<@Nullable TaskRun> current = new ThreadLocal<>();

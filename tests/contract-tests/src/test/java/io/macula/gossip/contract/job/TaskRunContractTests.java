@@ -23,7 +23,6 @@ import io.macula.gossip.contract.job.TaskApplication.TenantInThreadLocal;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -60,7 +59,8 @@ class TaskRunContractTests {
 
 	private static final List<String> DECLARATIONS = List.of("scheduled", "configured", "async", "mono");
 
-	private static final List<String> CALLS_OF_TENANTS = forEach(List.of("configured", "async", "mono"), TaskApplication.TENANTS);
+	private static final List<String> CALLS_OF_TENANTS = forEach(List.of("configured", "async", "mono"),
+			TaskApplication.TENANTS);
 
 	/** Two steps of the election, in which an unwanted late run would start. */
 	private static final Duration QUIET = Duration.ofMillis(200);
@@ -97,9 +97,9 @@ class TaskRunContractTests {
 		assertRunOnce(calls, output, this.first);
 		this.second.halfway.close();
 		this.second.start(scheduler, Loops.class);
-		await().until(this.second.halfway::isReached);
+		Awaitility.await().until(this.second.halfway::isReached);
 		this.first.context.close();
-		await().until(this.second::leads);
+		Awaitility.await().until(this.second::leads);
 		this.second.halfway.open();
 		assertRunOnce(calls, output, this.second);
 	}
@@ -122,7 +122,7 @@ class TaskRunContractTests {
 		startBothUntilDue(scheduler, CronJobs.class);
 		this.second.awaitTasks(DECLARATIONS.size());
 		Cluster.service(this.first.context).stop();
-		await().untilAsserted(() -> assertThat(this.second.runs).containsAll(DECLARATIONS));
+		Awaitility.await().untilAsserted(() -> assertThat(this.second.runs).containsAll(DECLARATIONS));
 		this.first.scheduler.open();
 		this.first.awaitTasks(DECLARATIONS.size());
 		assertRunOnce(DECLARATIONS, output, this.first, this.second);
@@ -154,12 +154,12 @@ class TaskRunContractTests {
 			CapturedOutput output) {
 		this.first.jobs.close();
 		startBothUntilDue(scheduler, CronJobs.class);
-		await().until(this.first.jobs::isReached);
+		Awaitility.await().until(this.first.jobs::isReached);
 		this.first.publish(ReadinessState.REFUSING_TRAFFIC);
-		await().until(() -> !this.first.leads());
+		Awaitility.await().until(() -> !this.first.leads());
 		this.first.jobs.open();
 		this.first.awaitTasks(DECLARATIONS.size());
-		await().until(this.second::leads);
+		Awaitility.await().until(this.second::leads);
 		assertRunOnce(DECLARATIONS, output, this.first, this.second);
 	}
 
@@ -168,9 +168,9 @@ class TaskRunContractTests {
 	void successorWhoseSchedulerIsLateShouldNotRepeatACronRun(Scheduler scheduler, CapturedOutput output) {
 		this.second.scheduler.close();
 		startBothUntilDue(scheduler, CronJobs.class);
-		await().untilAsserted(() -> assertThat(this.first.runs).containsAll(DECLARATIONS));
+		Awaitility.await().untilAsserted(() -> assertThat(this.first.runs).containsAll(DECLARATIONS));
 		this.first.context.close();
-		await().until(this.second::leads);
+		Awaitility.await().until(this.second::leads);
 		this.second.scheduler.open();
 		this.second.awaitTasks(DECLARATIONS.size());
 		assertRunOnce(DECLARATIONS, output, this.first, this.second);
@@ -196,8 +196,11 @@ class TaskRunContractTests {
 		this.second.scheduler.close();
 		this.second.publish(ReadinessState.ACCEPTING_TRAFFIC);
 		// Each task has its next run in the queue, and all but one their late run
-		Collection<Runnable> queue = this.second.context.getBean(ThreadPoolTaskScheduler.class).getScheduledThreadPoolExecutor().getQueue();
-		await().until(() -> this.second.scheduler.isReached() && queue.size() == 2 * CALLS_OF_TENANTS.size() - 1);
+		Collection<Runnable> queue = this.second.context.getBean(ThreadPoolTaskScheduler.class)
+			.getScheduledThreadPoolExecutor()
+			.getQueue();
+		Awaitility.await()
+			.until(() -> this.second.scheduler.isReached() && queue.size() == 2 * CALLS_OF_TENANTS.size() - 1);
 		this.second.scheduler.open();
 		stopDuringARun(this.second);
 		assertRunOnce(CALLS_OF_TENANTS, output, this.second);
@@ -208,19 +211,21 @@ class TaskRunContractTests {
 	void runsThatALongJobCrowdsOutShouldBeReported(Scheduler scheduler, CapturedOutput output) {
 		beginALongJobAmongFrequentOnes(scheduler);
 		Instant secondDueTime = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(2);
-		await().until(() -> Instant.now().isAfter(secondDueTime));
+		Awaitility.await().until(() -> Instant.now().isAfter(secondDueTime));
 		this.first.longJob.open();
-		await().untilAsserted(() -> assertThat(Warnings.in(output))
-			.allMatch((line) -> line.contains("missed") && line.contains("spring.task.scheduling.pool.size"))
-			.map((line) -> line.replaceFirst(".* of \\S*\\.(\\w+)\\(.*", "$1"))
-			.containsExactlyInAnyOrder("scheduled", "bill", "async", "mono"));
+		Awaitility.await()
+			.untilAsserted(() -> assertThat(Warnings.in(output))
+				.allMatch((line) -> line.contains("missed") && line.contains("spring.task.scheduling.pool.size"))
+				.map((line) -> line.replaceFirst(".* of \\S*\\.(\\w+)\\(.*", "$1"))
+				.containsExactlyInAnyOrder("scheduled", "bill", "async", "mono"));
 	}
 
 	@Test
 	void longJobShouldCrowdOutNoRunOnVirtualThreads(CapturedOutput output) {
 		beginALongJobAmongFrequentOnes(Scheduler.VIRTUAL_THREADS);
 		this.first.runs.clear();
-		await().until(() -> DECLARATIONS.stream().allMatch((job) -> Collections.frequency(this.first.runs, job) >= 2));
+		Awaitility.await()
+			.until(() -> DECLARATIONS.stream().allMatch((job) -> Collections.frequency(this.first.runs, job) >= 2));
 		assertThat(Warnings.in(output)).isEmpty();
 	}
 
@@ -229,8 +234,12 @@ class TaskRunContractTests {
 		this.first.start(Scheduler.ONE_THREAD, CallsOfAService.class);
 		assertRunOnce(DECLARATIONS, output, this.first);
 		this.second.start(Scheduler.ONE_THREAD, CallsOfAService.class);
-		await().until(() -> this.second.scheduledTasks().allMatch((task) -> task.getTask().getLastExecutionOutcome().executionTime() != null));
-		this.second.scheduledTasks().filter((task) -> !task.toString().endsWith(".scheduled")).forEach((task) -> task.cancel(false));
+		Awaitility.await()
+			.until(() -> this.second.scheduledTasks()
+				.allMatch((task) -> task.getTask().getLastExecutionOutcome().executionTime() != null));
+		this.second.scheduledTasks()
+			.filter((task) -> !task.toString().endsWith(".scheduled"))
+			.forEach((task) -> task.cancel(false));
 		this.first.context.close();
 		assertRunOnce(List.of("scheduled"), output, this.second);
 	}
@@ -242,7 +251,10 @@ class TaskRunContractTests {
 		this.second.publish(ReadinessState.REFUSING_TRAFFIC);
 		this.first.context.close();
 		// At the start, the bean had no cron expression
-		scheduleSoon((instance) -> instance.context.getBean(ScheduledAnnotationBeanPostProcessor.class).postProcessAfterInitialization(instance.context.getBean(CronAndStartUp.class), "refresh"), this.second);
+		scheduleSoon(
+				(instance) -> instance.context.getBean(ScheduledAnnotationBeanPostProcessor.class)
+					.postProcessAfterInitialization(instance.context.getBean(CronAndStartUp.class), "refresh"),
+				this.second);
 		this.second.awaitTasks(1);
 		this.second.publish(ReadinessState.ACCEPTING_TRAFFIC);
 		assertRunOnce(List.of("refresh"), output, this.second);
@@ -253,20 +265,20 @@ class TaskRunContractTests {
 		this.first.longJob.close();
 		this.first.schedule(bean(CronJobs.class), "* * * * * *");
 		this.first.context.getBean(LongJob.class);
-		await().until(this.first.longJob::isReached);
+		Awaitility.await().until(this.first.longJob::isReached);
 	}
 
 	private void stopDuringTheFirstRun(Scheduler scheduler, Class<?> tasks) {
 		this.first.jobs.close();
 		startBothUntilDue(scheduler, tasks);
 		stopDuringARun(this.first);
-		await().until(this.second::leads);
+		Awaitility.await().until(this.second::leads);
 	}
 
 	private static void stopDuringARun(Instance leader) {
-		await().until(leader.jobs::isReached);
+		Awaitility.await().until(leader.jobs::isReached);
 		CompletableFuture<Void> stop = CompletableFuture.runAsync(leader.context::close);
-		await().until(() -> !leader.leads());
+		Awaitility.await().until(() -> !leader.leads());
 		leader.jobs.open();
 		assertThat(stop).succeedsWithin(Duration.ofMinutes(1));
 	}
@@ -294,7 +306,8 @@ class TaskRunContractTests {
 	}
 
 	private static void assertRunOnce(List<String> expected, CapturedOutput output, Instance... instances) {
-		await().during(QUIET)
+		Awaitility.await()
+			.during(QUIET)
 			.untilAsserted(() -> assertThat(Stream.of(instances).flatMap((instance) -> instance.runs.stream()))
 				.containsExactlyInAnyOrderElementsOf(expected));
 		assertThat(Warnings.in(output)).isEmpty();
@@ -302,10 +315,6 @@ class TaskRunContractTests {
 
 	private static List<String> forEach(List<String> declarations, List<String> tenants) {
 		return declarations.stream().flatMap((job) -> tenants.stream().map((tenant) -> job + " " + tenant)).toList();
-	}
-
-	private static ConditionFactory await() {
-		return Awaitility.await().atMost(Duration.ofSeconds(Long.getLong("w", 8)));
 	}
 
 	private final class Instance extends Probe {
@@ -324,8 +333,12 @@ class TaskRunContractTests {
 		}
 
 		void schedule(Consumer<Instance> tasks, String cron) {
-			this.context.getBeansOfType(ThreadPoolTaskScheduler.class).values().forEach((scheduler) -> scheduler.setTaskDecorator(this::decorate));
-			this.context.getBeansOfType(SimpleAsyncTaskScheduler.class).values().forEach((scheduler) -> scheduler.setTaskDecorator(this::decorate));
+			this.context.getBeansOfType(ThreadPoolTaskScheduler.class)
+				.values()
+				.forEach((scheduler) -> scheduler.setTaskDecorator(this::decorate));
+			this.context.getBeansOfType(SimpleAsyncTaskScheduler.class)
+				.values()
+				.forEach((scheduler) -> scheduler.setTaskDecorator(this::decorate));
 			TestPropertyValues.of("cron=" + cron).applyTo(this.context);
 			tasks.accept(this);
 		}
@@ -335,7 +348,7 @@ class TaskRunContractTests {
 		}
 
 		void awaitTasks(int count) {
-			await().until(() -> this.returnedTasks.get() >= count);
+			Awaitility.await().until(() -> this.returnedTasks.get() >= count);
 		}
 
 		boolean leads() {

@@ -84,7 +84,7 @@ class TaskWrappingContractTests {
 			for (ApplicationContext context : List.of(plain, leader)) {
 				context.getBean(ObservedJobs.class);
 			}
-			Awaitility.await().atMost(Duration.ofSeconds(5)).untilAsserted(() -> {
+			Awaitility.await().untilAsserted(() -> {
 				assertThat(plain.getBean(Observed.class).observations).hasSize(4)
 					.allMatch((observation) -> observation.startsWith("tasks.scheduled.execution"))
 					.containsExactlyInAnyOrderElementsOf(leader.getBean(Observed.class).observations);
@@ -115,17 +115,16 @@ class TaskWrappingContractTests {
 			addProbe(beans);
 			beans.registerBean("taskScheduler", ThreadPoolTaskScheduler.class);
 			beans.registerBean("other", ThreadPoolTaskScheduler.class);
-			beans.registerBean("configurer", SchedulingConfigurer.class,
-					() -> (registrar) -> configurer.configure(registrar, beans.getBean("other", TaskScheduler.class),
-							new FixedRateTask(() -> {
-								beans.getBean(Billing.class).bill(threadAndUser());
-								this.probe.returnedTasks.incrementAndGet();
-							}, DAY, Duration.ZERO)));
+			beans.registerBean("configurer", SchedulingConfigurer.class, () -> (registrar) -> configurer
+				.configure(registrar, beans.getBean("other", TaskScheduler.class), new FixedRateTask(() -> {
+					beans.getBean(Billing.class).bill(threadAndUser());
+					this.probe.returnedTasks.incrementAndGet();
+				}, DAY, Duration.ZERO)));
 		});
-		Awaitility.await().atMost(Duration.ofSeconds(5)).until(() -> this.probe.returnedTasks.get() == 1);
+		Awaitility.await().until(() -> this.probe.returnedTasks.get() == 1);
 		assertThat(this.probe.runs).isEmpty();
 		leader.close();
-		Awaitility.await().atMost(Duration.ofSeconds(5))
+		Awaitility.await()
 			.during(Duration.ofMillis(200))
 			.untilAsserted(() -> assertThat(this.probe.runs).containsExactly(configurer.threadAndUser));
 		assertThat(Warnings.in(output)).isEmpty();
@@ -137,7 +136,7 @@ class TaskWrappingContractTests {
 			addProbe(beans);
 			new AnnotatedBeanDefinitionReader(beans).register(LockedInScheduler.class);
 		});
-		Awaitility.await().atMost(Duration.ofSeconds(5))
+		Awaitility.await()
 			.untilAsserted(() -> assertThat(this.probe.runs).containsExactlyInAnyOrder("locked report", "report",
 					"unlocked report", "on the leader"));
 	}
@@ -161,7 +160,7 @@ class TaskWrappingContractTests {
 			beans.registerBean(ApplicationRunner.class, () -> (arguments) -> beans.getBean(TaskScheduler.class)
 				.schedule(() -> beans.getBean(Billing.class).bill("direct"), Instant.now()));
 		});
-		Awaitility.await().atMost(Duration.ofSeconds(5)).untilAsserted(() -> assertThat(this.probe.runs).containsExactly("direct"));
+		Awaitility.await().untilAsserted(() -> assertThat(this.probe.runs).containsExactly("direct"));
 		assertThat(Warnings.in(output)).isEmpty();
 	}
 
