@@ -103,10 +103,17 @@ public final class DueTimes implements Trigger {
 	 * trigger is asked, because any other may have side effects.
 	 */
 	List<Instant> between(Instant after, Instant until) {
-		if (!(this.trigger instanceof CronTrigger)) {
+		if (!isPlainCron()) {
 			return List.of();
 		}
 		return Stream.iterate(next(after), (due) -> !due.isAfter(until), this::next).limit(MAX_COUNTED).toList();
+	}
+
+	/**
+	 * A subclass can have state, as when it ends after some runs.
+	 */
+	private boolean isPlainCron() {
+		return this.trigger.getClass() == CronTrigger.class;
 	}
 
 	private Instant next(Instant after) {
@@ -119,7 +126,7 @@ public final class DueTimes implements Trigger {
 	 * Return whether another run is due within a minute of one.
 	 */
 	boolean isFrequent(Instant due) {
-		return this.trigger instanceof CronTrigger && !next(due).isAfter(due.plus(Duration.ofMinutes(1)));
+		return isPlainCron() && !next(due).isAfter(due.plus(Duration.ofMinutes(1)));
 	}
 
 	@Override

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import io.macula.gossip.contract.Cluster;
@@ -42,6 +43,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.TriggerContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
@@ -50,6 +52,7 @@ import org.springframework.scheduling.config.FixedRateTask;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.TaskSchedulerRouter;
+import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.scheduling.support.ScheduledTaskObservationContext;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.Authentication;
@@ -162,6 +165,22 @@ class TaskWrappingContractTests {
 		});
 		Awaitility.await().untilAsserted(() -> assertThat(this.probe.runs).containsExactly("direct"));
 		assertThat(Warnings.in(output)).isEmpty();
+	}
+
+	@Test
+	void subclassOfCronTriggerShouldBeAskedOnceForEachRun() {
+		ApplicationContext context = this.cluster.startCandidate(TaskApplication.class, this::addProbe);
+		AtomicInteger remaining = new AtomicInteger(2);
+		Future<?> task = scheduler(context).schedule(() -> this.probe.run("limited"), new CronTrigger("* * * * * *") {
+
+			@Override
+			public Instant nextExecution(TriggerContext triggerContext) {
+				return (remaining.getAndDecrement() > 0) ? super.nextExecution(triggerContext) : null;
+			}
+
+		});
+		Awaitility.await().until(() -> remaining.get() < 0 && task.isDone());
+		assertThat(this.probe.runs).hasSize(2);
 	}
 
 	private void addProbe(GenericApplicationContext beans) {
