@@ -51,9 +51,18 @@ public final class DueTimes implements Trigger {
 		// Spring's router does not pass on the clock of its target
 		this.clock = context.getClock();
 		if (due != null) {
-			add(due);
+			// Like any time between two seconds, it is then not shared
+			add(meansAtOnce(due) ? due.plusNanos(1) : due);
 		}
 		return due;
+	}
+
+	/**
+	 * Return whether an application's trigger has given a past time, as for overdue work.
+	 * A later run on another leader does not stand for that one.
+	 */
+	private boolean meansAtOnce(Instant due) {
+		return !(this.trigger instanceof CronTrigger) && due.isBefore(now().minusSeconds(1));
 	}
 
 	private synchronized void add(Instant due) {

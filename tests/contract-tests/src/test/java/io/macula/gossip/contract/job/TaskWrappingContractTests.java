@@ -2,6 +2,7 @@ package io.macula.gossip.contract.job;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,6 +16,7 @@ import io.macula.gossip.contract.job.TaskApplication.Billing;
 import io.macula.gossip.contract.job.TaskApplication.Probe;
 import io.macula.gossip.contract.job.TaskApplication.Registry;
 import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.leader.Leadership;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -183,8 +185,28 @@ class TaskWrappingContractTests {
 		assertThat(this.probe.runs).hasSize(2);
 	}
 
+	@Test
+	void triggerWithAPastTimeShouldRunAtOnce() {
+		ConfigurableApplicationContext leader = this.cluster.startCandidate(TaskApplication.class, this::addProbe);
+		ApplicationContext successor = this.cluster.startCandidate(TaskApplication.class, this::addProbe);
+		Instant due = Instant.now().plusSeconds(1).truncatedTo(ChronoUnit.SECONDS);
+		billOnce(leader, "on time", due);
+		Awaitility.await().until(() -> this.probe.runs.contains("on time"));
+		leader.close();
+		Awaitility.await().until(successor.getBean(Leadership.class)::isLeader);
+		billOnce(successor, "overdue", due.minusSeconds(60));
+		billOnce(successor, "epoch", Instant.EPOCH);
+		Awaitility.await()
+			.untilAsserted(() -> assertThat(this.probe.runs).containsExactlyInAnyOrder("on time", "overdue", "epoch"));
+	}
+
 	private void addProbe(GenericApplicationContext beans) {
 		beans.registerBean(Probe.class, () -> this.probe);
+	}
+
+	private static void billOnce(ApplicationContext context, String what, Instant due) {
+		scheduler(context).schedule(() -> context.getBean(Billing.class).bill(what),
+				(trigger) -> (trigger.lastCompletion() != null) ? null : due);
 	}
 
 	private static TaskScheduler scheduler(ApplicationContext context) {
