@@ -19,6 +19,7 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.util.StringUtils;
 
@@ -81,6 +82,10 @@ public final class TrackingScheduler implements TaskScheduler {
 
 	@Override
 	public ScheduledFuture<?> schedule(Runnable body, Instant start) {
+		// Every new leader would repeat all that the application has ever submitted
+		if (body.getClass().getEnclosingClass() != Task.class) {
+			return this.target.schedule(body, start);
+		}
 		return track(body, null, (task) -> this.target.schedule(task, start));
 	}
 

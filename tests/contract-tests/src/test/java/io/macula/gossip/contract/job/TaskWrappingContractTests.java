@@ -200,6 +200,22 @@ class TaskWrappingContractTests {
 			.untilAsserted(() -> assertThat(this.probe.runs).containsExactlyInAnyOrder("on time", "overdue", "epoch"));
 	}
 
+	@Test
+	void taskGivenDirectlyForOneTimeShouldNotBeRepeatedByASuccessor() {
+		ConfigurableApplicationContext leader = this.cluster.startCandidate(TaskApplication.class, this::addProbe);
+		ApplicationContext successor = this.cluster.startCandidate(TaskApplication.class, this::addProbe);
+		for (ApplicationContext context : List.of(leader, successor)) {
+			Future<?> task = scheduler(context).schedule(() -> context.getBean(Billing.class).bill("reminder"),
+					Instant.now());
+			assertThat(task).succeedsWithin(Duration.ofSeconds(30));
+		}
+		leader.close();
+		Awaitility.await().until(successor.getBean(Leadership.class)::isLeader);
+		Awaitility.await()
+			.during(Duration.ofMillis(200))
+			.untilAsserted(() -> assertThat(this.probe.runs).containsExactly("reminder"));
+	}
+
 	private void addProbe(GenericApplicationContext beans) {
 		beans.registerBean(Probe.class, () -> this.probe);
 	}
