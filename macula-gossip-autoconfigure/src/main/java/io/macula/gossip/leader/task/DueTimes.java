@@ -40,6 +40,8 @@ public final class DueTimes implements Trigger {
 
 	private volatile Clock clock;
 
+	private volatile boolean ended;
+
 	public DueTimes(Trigger trigger, Clock clock) {
 		this.trigger = trigger;
 		this.clock = clock;
@@ -54,6 +56,7 @@ public final class DueTimes implements Trigger {
 			// Like any time between two seconds, it is then not shared
 			add(meansAtOnce(due) ? due.plusNanos(1) : due);
 		}
+		this.ended = due == null;
 		return due;
 	}
 
@@ -101,6 +104,13 @@ public final class DueTimes implements Trigger {
 			.findFirst()
 			.map((pending) -> pending.minusMillis(1))
 			.orElse(time);
+	}
+
+	/**
+	 * Return whether the trigger has ended, and its last run has started.
+	 */
+	synchronized boolean isExhausted() {
+		return this.ended && this.pending.isEmpty();
 	}
 
 	synchronized boolean isPending(Instant due) {

@@ -237,6 +237,14 @@ public final class TrackedTask {
 		return this.running == 0;
 	}
 
+	/**
+	 * Return whether its trigger has ended, and no run is in progress or kept.
+	 */
+	synchronized boolean isOver() {
+		return Objects.requireNonNull(this.schedule.dueTimes()).isExhausted() && this.running == 0
+				&& this.skipped == null && (this.lastRun == null || !this.lastRun.isUnfinished());
+	}
+
 	synchronized boolean hasSkippedRun() {
 		return this.skipped != null;
 	}

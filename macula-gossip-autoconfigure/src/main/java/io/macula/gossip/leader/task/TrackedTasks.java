@@ -118,6 +118,7 @@ public final class TrackedTasks {
 	 */
 	public void step() {
 		this.decided.forEach(TaskRun::step);
+		removeThoseOver();
 		for (TrackedTask task : owing()) {
 			if (!task.step()) {
 				synchronized (this.owing) {
@@ -126,6 +127,14 @@ public final class TrackedTasks {
 					}
 				}
 			}
+		}
+	}
+
+	private void removeThoseOver() {
+		List<TrackedTask> over = this.triggered.stream().filter(TrackedTask::isOver).toList();
+		// A stop must still find that the rest belong to a job of several tasks
+		if (!over.isEmpty() && !arePartwayThroughAJob()) {
+			over.forEach(this::remove);
 		}
 	}
 

@@ -1,5 +1,6 @@
 package io.macula.gossip.contract.job;
 
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -216,8 +217,25 @@ class TaskWrappingContractTests {
 			.untilAsserted(() -> assertThat(this.probe.runs).containsExactly("reminder"));
 	}
 
+	@Test
+	void taskWhoseTriggerHasEndedShouldBeReleased() {
+		ApplicationContext context = this.cluster.startCandidate(TaskApplication.class, this::addProbe);
+		WeakReference<String> order = new WeakReference<>(billNewOrder(context));
+		Awaitility.await().until(() -> this.probe.runs.remove("order"));
+		Awaitility.await().until(() -> {
+			System.gc();
+			return order.refersTo(null);
+		});
+	}
+
 	private void addProbe(GenericApplicationContext beans) {
 		beans.registerBean(Probe.class, () -> this.probe);
+	}
+
+	private static String billNewOrder(ApplicationContext context) {
+		String order = new StringBuilder("order").toString();
+		billOnce(context, order, Instant.now());
+		return order;
 	}
 
 	private static void billOnce(ApplicationContext context, String what, Instant due) {
