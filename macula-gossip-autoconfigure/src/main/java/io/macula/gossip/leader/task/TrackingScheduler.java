@@ -74,7 +74,9 @@ public final class TrackingScheduler implements TaskScheduler {
 		if (isLeftAlone(body)) {
 			return this.target.schedule(body, trigger);
 		}
-		DueTimes dueTimes = new DueTimes(trigger, getClock());
+		// A mocked scheduler has none
+		Clock clock = Objects.requireNonNullElseGet(getClock(), Clock::systemDefaultZone);
+		DueTimes dueTimes = new DueTimes(trigger, clock);
 		String cron = (trigger instanceof CronTrigger known) ? known.getExpression() : null;
 		TrackedTask task = add(body, Objects.requireNonNullElse(cron, "trigger"), cron, new Schedule(dueTimes, null));
 		return submit(task, body, (tracked) -> this.target.schedule(tracked, dueTimes));

@@ -46,6 +46,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.TriggerContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -64,6 +65,9 @@ import org.springframework.security.core.context.SecurityContextImpl;
 import org.springframework.security.scheduling.DelegatingSecurityContextTaskScheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests that the wrapper around Spring's scheduler gets every task of the registrar, and
@@ -226,6 +230,19 @@ class TaskWrappingContractTests {
 			System.gc();
 			return order.refersTo(null);
 		});
+	}
+
+	@Test
+	void mockedSchedulerShouldGetACronTask() {
+		TaskScheduler scheduler = mock(TaskScheduler.class);
+		this.cluster.startCandidate(TaskApplication.class, (beans) -> {
+			addProbe(beans);
+			beans.registerBean("configurer", SchedulingConfigurer.class, () -> (registrar) -> {
+				registrar.setTaskScheduler(scheduler);
+				registrar.addCronTask(this.probe::release, "@daily");
+			});
+		});
+		then(scheduler).should().schedule(any(Runnable.class), any(Trigger.class));
 	}
 
 	private void addProbe(GenericApplicationContext beans) {
