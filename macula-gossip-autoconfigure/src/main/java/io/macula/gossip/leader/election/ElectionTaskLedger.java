@@ -2,6 +2,7 @@ package io.macula.gossip.leader.election;
 
 import java.util.function.BooleanSupplier;
 
+import io.macula.gossip.leader.gate.DeclaredJob;
 import io.macula.gossip.leader.gate.MissedRuns;
 import io.macula.gossip.leader.gate.TaskLedger;
 import io.macula.gossip.leader.gate.TaskName;
@@ -96,6 +97,14 @@ final class ElectionTaskLedger implements TaskLedger {
 	}
 
 	@Override
+	public boolean isStartUpTask(String job) {
+		synchronized (this.runner) {
+			DeclaredJob declared = this.candidate.jobs().declared().get(job);
+			return declared != null && declared.startUpTask();
+		}
+	}
+
+	@Override
 	public long accountedUntil(TaskName task) {
 		synchronized (this.runner) {
 			return this.times.of(task).accountedUntil();
@@ -129,7 +138,7 @@ final class ElectionTaskLedger implements TaskLedger {
 	@Override
 	public void declare(TaskName task, boolean present) {
 		synchronized (this.runner) {
-			this.candidate.reportIf(this.times.declare(task.value(), present));
+			this.candidate.reportIf(this.candidate.jobs().declareTask(task.value(), present));
 		}
 	}
 

@@ -46,6 +46,13 @@ final class JobState {
 		return !job.equals(this.declared.put(job.name(), job));
 	}
 
+	/**
+	 * Add or remove a task with a trigger, and return whether that changed anything.
+	 */
+	boolean declareTask(String name, boolean present) {
+		return this.taskTimes.declare(name, present, this.wallClock.getAsLong());
+	}
+
 	Map<String, DeclaredJob> declared() {
 		return this.declared;
 	}

@@ -1,8 +1,10 @@
 package io.macula.gossip.leader.election;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.leader.gate.TaskLedger;
@@ -23,6 +25,9 @@ final class TaskTimes {
 	/** The times of the tasks that this instance has yet to schedule. */
 	private final Map<String, Long> unscheduled = new HashMap<>();
 
+	/** Those that it has cancelled. Nothing is due until it schedules them again. */
+	private final Set<String> cancelled = new HashSet<>();
+
 	private final BaselineCronRuns baseline = new BaselineCronRuns();
 
 	/** The tasks that the leader lacked in the last step. */
@@ -31,12 +36,18 @@ final class TaskTimes {
 	/**
 	 * Add or remove a task, and return whether the others have to learn of that.
 	 */
-	boolean declare(String name, boolean present) {
+	boolean declare(String name, boolean present, long wallTime) {
 		Task task = this.tasks.computeIfAbsent(name, (absent) -> new Task(this.unscheduled.getOrDefault(name, 0L)));
 		task.count += present ? 1 : -1;
+		if (this.cancelled.remove(name)) {
+			task.lackedUntil = wallTime;
+		}
 		if (task.count == 0) {
 			this.tasks.remove(name);
 			keep(name, Math.max(task.here, task.elsewhere));
+			if (this.unscheduled.containsKey(name)) {
+				this.cancelled.add(name);
+			}
 		}
 		return task.count == (present ? 1 : 0);
 	}

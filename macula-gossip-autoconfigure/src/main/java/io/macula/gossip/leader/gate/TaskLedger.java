@@ -38,6 +38,13 @@ public interface TaskLedger {
 	}
 
 	/**
+	 * Return whether a job is declared to run once on each leader.
+	 */
+	default boolean isStartUpTask(String job) {
+		return false;
+	}
+
+	/**
 	 * Return the last due time that is accounted for: 0 if there is none, and
 	 * {@link Long#MAX_VALUE} if the runs of other instances are unknown.
 	 */

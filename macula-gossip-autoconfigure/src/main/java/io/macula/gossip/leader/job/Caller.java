@@ -119,11 +119,13 @@ public record Caller(Kind kind, @Nullable TaskRun run, @Nullable GossipEvent eve
 	 */
 	boolean startsUp(Job job) {
 		Triggers triggers = job.triggers();
-		if (this.inStartUpTask || this.run != null) {
-			return this.inStartUpTask || (this.run != null && this.run.isOnce());
+		if (this.inStartUpTask) {
+			return true;
 		}
-		return (this.kind == Kind.SCHEDULER) ? triggers.once() && !triggers.recurring()
-				: triggers.startUpCall() || triggers.once();
+		if (this.run == null && this.kind == Kind.SCHEDULER) {
+			return triggers.once() && !triggers.recurring();
+		}
+		return (triggers.startUpCall() || triggers.once()) && (this.run == null || this.run.isOnce());
 	}
 
 	/**

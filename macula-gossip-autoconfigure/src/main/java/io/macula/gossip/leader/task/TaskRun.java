@@ -113,7 +113,7 @@ public final class TaskRun {
 	}
 
 	/**
-	 * Return whether its task runs once, and so is a start-up task.
+	 * Return whether its task runs once.
 	 */
 	public boolean isOnce() {
 		return this.task.schedule().isOnce();

@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>A run with a due time is owed if no leader has started that time or a later one, it
  * is at most ten minutes late, and the leader of that time had the task.</li>
- * <li>A periodic run is owed if no leader has started the task since this instance
+ * <li>A start-up task, which is a method that is scheduled to run once, is owed on each
+ * instance that comes to lead.</li>
+ * <li>Any other run is owed if no leader has started the task since this instance
  * linked.</li>
- * <li>A task that runs once is owed on each instance that comes to lead.</li>
  * </ul>
  * It has no thread or clock of its own. Thread-safe; it never calls the gate under its
  * own lock.
@@ -271,7 +272,8 @@ public final class TrackedTask {
 			return false;
 		}
 		if (due == null || this.missed == null) {
-			return !this.startedHere && (this.schedule.isOnce() || !ledger.wasStartedElsewhere(this.name, run.job()));
+			boolean startUpTask = this.schedule.isOnce() && ledger.isStartUpTask(run.job());
+			return !this.startedHere && (startUpTask || !ledger.wasStartedElsewhere(this.name, run.job()));
 		}
 		boolean owed = ledger.isOwed(this.name, due.toEpochMilli());
 		if (owed && this.missed.isOlderThan(due, MAX_LATE) && this.tasks.gate().mayBegin(run.job())) {

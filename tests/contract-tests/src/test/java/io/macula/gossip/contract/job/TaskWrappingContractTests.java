@@ -53,6 +53,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.FixedRateTask;
+import org.springframework.scheduling.config.OneTimeTask;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.TaskSchedulerRouter;
@@ -219,6 +220,40 @@ class TaskWrappingContractTests {
 		Awaitility.await()
 			.during(Duration.ofMillis(200))
 			.untilAsserted(() -> assertThat(this.probe.runs).containsExactly("reminder"));
+	}
+
+	@Test
+	void oneTimeTaskThatTheLeaderHasRunShouldNotBeRepeatedByASuccessor() {
+		ConfigurableApplicationContext leader = this.cluster.startCandidate(TaskApplication.class, this::addProbe);
+		ApplicationContext successor = this.cluster.startCandidate(TaskApplication.class, this::addProbe);
+		for (ApplicationContext context : List.of(leader, successor)) {
+			context.getBean(Registry.class).registrar.scheduleOneTimeTask(new OneTimeTask(() -> {
+				context.getBean(Billing.class).bill("reminder");
+				this.probe.returnedTasks.incrementAndGet();
+			}, Duration.ZERO));
+		}
+		Awaitility.await().until(() -> this.probe.returnedTasks.get() == 2);
+		leader.close();
+		Awaitility.await().until(successor.getBean(Leadership.class)::isLeader);
+		Awaitility.await()
+			.during(Duration.ofMillis(200))
+			.untilAsserted(() -> assertThat(this.probe.runs).containsExactly("reminder"));
+	}
+
+	@Test
+	void timesWhileATaskIsCancelledShouldNotBeReportedAsMissed(CapturedOutput output) {
+		ApplicationContext context = this.cluster.startCandidate(TaskApplication.class, this::addProbe);
+		Runnable billing = () -> context.getBean(Billing.class).bill("order");
+		CronTrigger everySecond = new CronTrigger("* * * * * *");
+		Future<?> task = scheduler(context).schedule(billing, everySecond);
+		Awaitility.await().until(() -> !this.probe.runs.isEmpty());
+		task.cancel(false);
+		Instant resume = Instant.now().plusMillis(2100);
+		Awaitility.await().until(() -> Instant.now().isAfter(resume));
+		this.probe.runs.clear();
+		scheduler(context).schedule(billing, everySecond);
+		Awaitility.await().until(() -> !this.probe.runs.isEmpty());
+		assertThat(output.getOut()).doesNotContain("runs of");
 	}
 
 	@Test
