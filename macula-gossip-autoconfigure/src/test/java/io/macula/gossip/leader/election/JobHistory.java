@@ -133,12 +133,8 @@ final class JobHistory {
 				.filter((begin) -> begin >= due)
 				.findFirst()
 				.orElse(Long.MAX_VALUE);
-			// Until a leader has started a task, the instances share no time from which
-			// to
-			// count, and each counts from its own start
-			boolean beforeTheFirstRunner = due <= (runs.isEmpty() ? lastStart() : runs.get(0).instance.startedAt);
-			require(covered || beforeTheFirstRunner || reported.containsKey(due) || leaderLackedJob(job, due, next)
-					|| overlaps(this.separations, due, next)
+			require(covered || hadNothingToCountFrom(job, runs, due) || reported.containsKey(due)
+					|| leaderLackedJob(job, due, next) || overlaps(this.separations, due, next)
 					|| overlaps(this.forgotten.getOrDefault(job, List.of()), due, next),
 					"A cron job neither ran nor was reported as missed: %s at %d", job, due);
 			require(!reported.getOrDefault(due, false) || runs.stream().noneMatch((run) -> run.due == due)
@@ -182,8 +178,18 @@ final class JobHistory {
 		return false;
 	}
 
-	private long lastStart() {
-		return this.instances.get(this.instances.size() - 1).startedAt;
+	/**
+	 * Instances store nothing. While none knows of a run of the task, each counts the due
+	 * times from its own start.
+	 */
+	private boolean hadNothingToCountFrom(SimulatedJob job, List<SimulatedInstance.Run> runs, long due) {
+		long lastRun = runs.stream().mapToLong((run) -> run.begin).filter((begin) -> begin < due).max().orElse(0);
+		SimulatedInstance next = runs.stream()
+			.filter((run) -> run.begin >= due)
+			.map((run) -> run.instance)
+			.findFirst()
+			.orElse(this.instances.get(this.instances.size() - 1));
+		return due <= next.startedAt && overlaps(this.forgotten.getOrDefault(job, List.of()), lastRun, due);
 	}
 
 	private boolean isFaultFree(long from, long to) {
