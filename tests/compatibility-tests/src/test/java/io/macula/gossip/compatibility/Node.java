@@ -124,6 +124,10 @@ final class Node implements AutoCloseable {
 		return response.body();
 	}
 
+	void signal(String name) {
+		this.process.signal(name);
+	}
+
 	void terminate() throws InterruptedException {
 		this.process.terminateKeepingOutput();
 	}

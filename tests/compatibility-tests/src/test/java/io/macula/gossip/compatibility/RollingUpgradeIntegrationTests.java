@@ -1,6 +1,7 @@
 package io.macula.gossip.compatibility;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -9,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.macula.gossip.testing.ApplicationProcess;
@@ -86,6 +89,26 @@ class RollingUpgradeIntegrationTests {
 		first.terminate();
 		Awaitility.await().until(() -> !runs(second).isEmpty());
 		assertThat(runs(second).get(0)).isGreaterThanOrEqualTo(Collections.max(runs(first)) + 5);
+	}
+
+	@Test
+	@Tag("slow")
+	@Tag("once")
+	void runsThatAreMissedWhileABaselineLeaderDiesShouldBeReported() throws Exception {
+		Node first = start(Build.BASELINE, "--job.cron=* * * * * *");
+		Node second = start(Build.CURRENT, "--job.cron=* * * * * *");
+		int before = runs(first).size();
+		Awaitility.await().until(() -> runs(first).size() > before + 1);
+		first.signal("STOP");
+		Awaitility.await().during(Duration.ofSeconds(4)).until(() -> runs(second).isEmpty());
+		first.signal("KILL");
+		Awaitility.await().until(() -> !runs(second).isEmpty());
+		Matcher missed = Pattern.compile("due from (\\S+) to (\\S+Z), .* missed").matcher(second.log());
+		assertThat(missed.find()).as(second::log).isTrue();
+		// The leader may not have told of its last run, and a late run can take a second
+		long last = Collections.max(runs(first));
+		assertThat(Instant.parse(missed.group(1)).getEpochSecond()).isBetween(last, last + 2);
+		assertThat(runs(second).get(0) - Instant.parse(missed.group(2)).getEpochSecond()).isBetween(1L, 2L);
 	}
 
 	/**

@@ -339,12 +339,13 @@ class TaskWrappingContractTests {
 		}
 
 		void configure(ScheduledTaskRegistrar registrar, TaskScheduler other, FixedRateTask task) {
-			registrar.setTaskScheduler(switch (this) {
+			TaskScheduler scheduler = switch (this) {
 				case SCHEDULES_AT_ONCE -> registrar.getScheduler();
 				case REPLACES_THE_SCHEDULER -> other;
 				case REPLACES_THE_SCHEDULER_WITH_A_SECURED_ONE -> secured(other);
 				case SECURES_THE_SCHEDULER -> secured(registrar.getScheduler());
-			});
+			};
+			registrar.setTaskScheduler(scheduler);
 			if (this == SCHEDULES_AT_ONCE) {
 				registrar.scheduleFixedRateTask(task);
 			}
