@@ -44,8 +44,6 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 @Import({ TaskApplication.Billing.class, TaskApplication.Registry.class })
 class TaskApplication {
 
-	static final List<String> TENANTS = List.of("a", "b", "c");
-
 	/**
 	 * Records the work of an instance, and lets a test hold it up.
 	 */
@@ -111,6 +109,8 @@ class TaskApplication {
 	}
 
 	static class Billing {
+
+		static final List<String> TENANTS = List.of("a", "b", "c");
 
 		static final ThreadLocal<String> tenant = ThreadLocal.withInitial(() -> "default");
 
@@ -205,7 +205,7 @@ class TaskApplication {
 
 		@Override
 		public void configureTasks(ScheduledTaskRegistrar registrar) {
-			for (String tenant : TENANTS) {
+			for (String tenant : Billing.TENANTS) {
 				List.<Runnable>of(() -> this.billing.billCurrent("configured"),
 						() -> this.billing.billAsync("async " + Billing.tenant.get()),
 						() -> this.billing.billCurrentReactively().block())
@@ -236,6 +236,7 @@ class TaskApplication {
 			}
 			finally {
 				Billing.tenant.remove();
+
 			}
 		}
 
@@ -332,7 +333,7 @@ class TaskApplication {
 
 		@Override
 		public void afterPropertiesSet() {
-			addCronTasks(TENANTS.stream()
+			addCronTasks(Billing.TENANTS.stream()
 				.flatMap((tenant) -> List
 					.<Runnable>of(() -> this.billing.bill("configured " + tenant),
 							() -> this.billing.billAsync("async " + tenant),

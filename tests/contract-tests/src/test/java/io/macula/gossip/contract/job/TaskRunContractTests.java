@@ -60,7 +60,7 @@ class TaskRunContractTests {
 	private static final List<String> DECLARATIONS = List.of("scheduled", "configured", "async", "mono");
 
 	private static final List<String> CALLS_OF_TENANTS = forEach(List.of("configured", "async", "mono"),
-			TaskApplication.TENANTS);
+			TaskApplication.Billing.TENANTS);
 
 	/** Two steps of the election, in which an unwanted late run would start. */
 	private static final Duration QUIET = Duration.ofMillis(200);
@@ -86,7 +86,7 @@ class TaskRunContractTests {
 	@MethodSource("schedulers")
 	void lateRunShouldHaveTheThreadLocalsThatItsTaskSets(Scheduler scheduler, CapturedOutput output) {
 		this.first.start(scheduler, TenantInThreadLocal.class);
-		assertRunOnce(forEach(DECLARATIONS, TaskApplication.TENANTS), output, this.first);
+		assertRunOnce(forEach(DECLARATIONS, TaskApplication.Billing.TENANTS), output, this.first);
 	}
 
 	@ParameterizedTest
