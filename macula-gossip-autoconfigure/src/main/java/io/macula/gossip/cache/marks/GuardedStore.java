@@ -1,6 +1,7 @@
 package io.macula.gossip.cache.marks;
 
 import java.util.List;
+import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -202,8 +203,12 @@ public final class GuardedStore {
 		// First, because a future can complete in between
 		List<Object> loading = List.copyOf(this.state.futures().keySet());
 		Iterable<?> stored = this.memory.keys();
-		return (stored != null) ? Stream.concat(loading.stream(), StreamSupport.stream(stored.spliterator(), false))
-				: null;
+		if (stored == null) {
+			return null;
+		}
+		// A store's own spliterator may promise a size, which other threads change
+		return Stream.concat(loading.stream(),
+				StreamSupport.stream(Spliterators.spliteratorUnknownSize(stored.iterator(), 0), false));
 	}
 
 	/**
