@@ -22,18 +22,14 @@ final class Ehcaches {
 	private Ehcaches() {
 	}
 
-	static boolean hasLoaderWriter(Cache<?, ?> cache) {
-		return cache.unwrap(InternalCache.class).getCacheLoaderWriter() != null;
-	}
-
 	/**
 	 * Ehcache's own configuration does not tell a loader from a writer.
-	 * @param writeThrough what JCache's configuration says
+	 * @param configured what JCache's configuration says of the one in question
 	 */
-	static boolean hasWriter(Cache<?, ?> cache, BooleanSupplier writeThrough) {
+	static boolean hasLoaderOrWriter(Cache<?, ?> cache, BooleanSupplier configured) {
 		Object loaderWriter = cache.unwrap(InternalCache.class).getCacheLoaderWriter();
-		return loaderWriter != null && (!loaderWriter.getClass().getName().startsWith("org.ehcache.jsr107.")
-				|| writeThrough.getAsBoolean());
+		return loaderWriter != null
+				&& (!loaderWriter.getClass().getName().startsWith("org.ehcache.jsr107.") || configured.getAsBoolean());
 	}
 
 	/**

@@ -37,7 +37,7 @@ final class JCacheMemory extends CacheMemory {
 	@Override
 	public boolean hasWriter() {
 		if (isFrom("org.ehcache.")) {
-			return Ehcaches.hasWriter(this.store, this::isWriteThrough);
+			return Ehcaches.hasLoaderOrWriter(this.store, this::isWriteThrough);
 		}
 		if (isFrom("org.cache2k.")) {
 			return Cache2kMemory.hasWriter(this.store.unwrap(org.cache2k.Cache.class));
@@ -48,11 +48,15 @@ final class JCacheMemory extends CacheMemory {
 	@Override
 	public boolean hasLoader() {
 		if (isFrom("org.ehcache.")) {
-			return Ehcaches.hasLoaderWriter(this.store);
+			return Ehcaches.hasLoaderOrWriter(this.store, this::isReadThrough);
 		}
 		if (isFrom("org.cache2k.")) {
 			return Cache2kMemory.hasLoader(this.store.unwrap(org.cache2k.Cache.class));
 		}
+		return isReadThrough();
+	}
+
+	private boolean isReadThrough() {
 		return isConfigured(CompleteConfiguration::isReadThrough);
 	}
 
