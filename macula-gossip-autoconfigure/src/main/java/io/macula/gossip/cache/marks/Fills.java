@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,13 @@ final class Fills {
 
 	private final Map<Object, Fill> fills = new ConcurrentHashMap<>();
 
+	/**
+	 * A concurrent map's own count can be 0 while it has entries, during an insertion.
+	 */
+	private final AtomicLong joined = new AtomicLong();
+
+	private final AtomicLong left = new AtomicLong();
+
 	private final AtomicLong lateStarts = new AtomicLong();
 
 	private final Marks marks;
@@ -30,11 +38,19 @@ final class Fills {
 	}
 
 	boolean isEmpty() {
-		return this.fills.isEmpty();
+		return holdsWithoutAFill(() -> true);
+	}
+
+	/**
+	 * Return whether a condition holds, and no call has stored a value during the test.
+	 */
+	boolean holdsWithoutAFill(BooleanSupplier condition) {
+		long left = this.left.get();
+		return condition.getAsBoolean() && this.joined.get() == left;
 	}
 
 	@Nullable Fill of(Object key) {
-		return this.fills.isEmpty() ? null : this.fills.get(key);
+		return isEmpty() ? null : this.fills.get(key);
 	}
 
 	/**
@@ -60,6 +76,7 @@ final class Fills {
 	 * @param member the thread that makes the call
 	 */
 	Fill join(Object key, long since, Thread member) {
+		this.joined.incrementAndGet();
 		while (true) {
 			Fill fill = this.fills.computeIfAbsent(key, (absent) -> new Fill(key, since));
 			if (fill.add(since, member)) {
@@ -190,6 +207,7 @@ final class Fills {
 				synchronized (this) {
 					if (this.members.size() > 1) {
 						this.members.remove(member);
+						Fills.this.left.incrementAndGet();
 						return;
 					}
 					if (checked == this.version) {
@@ -206,6 +224,7 @@ final class Fills {
 					removal.run();
 				}
 			}
+			Fills.this.left.incrementAndGet();
 			this.ended.complete(true);
 		}
 

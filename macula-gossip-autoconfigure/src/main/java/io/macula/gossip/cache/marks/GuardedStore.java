@@ -278,7 +278,10 @@ public final class GuardedStore {
 	 * Clear the memory for a change that has been marked.
 	 */
 	public void clear() {
-		this.state.clears().clear(() -> LocalChanges.runWithoutSending(this.memory::clear));
+		// A clear visits each slot that the store has ever needed
+		if (!this.fills.holdsWithoutAFill(this.memory::countsNoEntries)) {
+			this.state.clears().clear(() -> LocalChanges.runWithoutSending(this.memory::clear));
+		}
 	}
 
 	void leave(Object key, Fills.Fill fill, Thread member) {

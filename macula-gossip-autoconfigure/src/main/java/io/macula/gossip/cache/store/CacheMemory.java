@@ -59,13 +59,15 @@ public class CacheMemory {
 	}
 
 	/**
-	 * A clear visits each slot that the store has ever needed, so an empty one is left
-	 * alone. The application's own class may hold further entries.
+	 * Return whether the store counts no entries. That can be wrong during an insertion.
+	 * The application's own class may hold further entries.
 	 */
+	public final boolean countsNoEntries() {
+		return WeakCache.followsStore(this.cache) && CacheStore.isEmpty(this.cache.getNativeCache());
+	}
+
 	public void clear() {
-		if (!(WeakCache.followsStore(this.cache) && CacheStore.isEmpty(this.cache.getNativeCache()))) {
-			this.cache.invalidate();
-		}
+		this.cache.invalidate();
 	}
 
 	public final Cache cache() {
