@@ -147,7 +147,7 @@ class LeaderRuleTests {
 	void whenACronJobWasDueWhileThereWasNoLeaderShouldReportTheMissedRuns(CapturedOutput output) {
 		String[] properties = { "cron=* * * * * *", "macula.gossip.leader.minimum-nodes=2" };
 		ApplicationContext first = launch(Migration.class, "first", properties);
-		Awaitility.await().until(() -> count(first, "skipped") >= 5);
+		Awaitility.await().until(() -> count(first, "skipped") >= 6);
 		start(Migration.class, "second", properties);
 		Awaitility.await()
 			.untilAsserted(() -> assertThat(output.getOut())
