@@ -3,6 +3,7 @@ package io.macula.gossip.cache.marks;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -165,12 +166,18 @@ public abstract class GuardedCache implements Cache {
 				if (!load.prepare()) {
 					return new NoOpCache(getName()).get(key, loader);
 				}
+				AtomicReference<@Nullable T> own = new AtomicReference<>();
 				T value = this.cache.get(key, () -> {
 					load.begin();
-					return loader.call();
+					own.set(loader.call());
+					return own.get();
 				});
-				if (load.isValid()) {
+				if (!load.overlapsALateStart()) {
 					return value;
+				}
+				// cache2k loads without a lock, and can then return another call's value
+				if (load.hasLoaded()) {
+					return own.get();
 				}
 			}
 			finally {

@@ -131,7 +131,14 @@ final class Load {
 	 * Return whether the result may be returned. If not, the read has to be repeated.
 	 */
 	boolean isValid() {
-		return this.loaded || this.store.fills().lateStarts() == this.lateStarts;
+		return this.loaded || !overlapsALateStart();
+	}
+
+	/**
+	 * Return whether some call may have stored an outdated value during this read.
+	 */
+	boolean overlapsALateStart() {
+		return this.store.fills().lateStarts() != this.lateStarts;
 	}
 
 	void end() {

@@ -95,6 +95,10 @@ class OutdatedLoadContractTests {
 		return reads(Read::sharesLoads);
 	}
 
+	Stream<Arguments> loadsWithoutALock() {
+		return reads((read, subject) -> read.isSynchronized() && !read.sharesLoads(subject));
+	}
+
 	Stream<Subject> stores() {
 		return VersionedInstance.SUBJECTS.stream().filter(Read.CACHEABLE::supports);
 	}
@@ -228,6 +232,31 @@ class OutdatedLoadContractTests {
 					assertThat(this.versions.read(id)).as("the transaction's snapshot").isEqualTo(snapshot);
 					return this.reader.read(subject, read, id);
 				}));
+	}
+
+	@ParameterizedTest
+	@MethodSource("loadsWithoutALock")
+	void readerShouldNotGetWhatAnOlderTransactionStoresDuringItsLoad(Subject subject, Read read) {
+		clear(subject);
+		CompletableFuture<Void> loading = new CompletableFuture<>();
+		CompletableFuture<Void> stored = new CompletableFuture<>();
+		Load slow = new Load(() -> this.versions.read(0), () -> {
+			loading.complete(null);
+			stored.join();
+		});
+		CompletableFuture<Integer> later = this.reader.inTransaction(Isolation.REPEATABLE_READ, () -> {
+			this.versions.read(0);
+			CompletableFuture<Integer> version = CompletableFuture.supplyAsync(() -> {
+				this.other.change(subject, Way.CACHE_EVICT, 0);
+				this.other.flush();
+				return this.reader.read(subject, read, 0, slow);
+			}, Load.NEW_THREAD);
+			loading.join();
+			this.reader.read(subject, read, 0);
+			stored.complete(null);
+			return version;
+		});
+		assertThat(later).succeedsWithin(VersionedInstance.TIMEOUT).isEqualTo(this.versions.read(0));
 	}
 
 	@ParameterizedTest
