@@ -84,6 +84,9 @@ class OriginalContractTests {
 		startBeam(secret);
 		startSample(settings);
 
+		// The BEAM node may have dialled, and its silence counts only after an
+		// announcement
+		await().during(Duration.ofSeconds(4)).until(() -> this.sample.ask("connected").contains(BEAM));
 		this.beam.signal("STOP");
 		await().pollDelay(PAUSE).until(() -> this.sample.ask("connected"), "[]"::equals);
 		this.beam.signal("CONT");
