@@ -78,7 +78,8 @@ final class Substitutes {
 
 	private Stream<Class<?>> typeOf(String bean) {
 		try {
-			return Stream.ofNullable(this.beans.getType(bean, false)).map(ClassUtils::getUserClass);
+			Class<?> type = this.beans.getType(bean, false);
+			return (type != null) ? Stream.of(ClassUtils.getUserClass(type)) : Stream.empty();
 		}
 		catch (BeansException | IllegalStateException | TypeNotPresentException | LinkageError ex) {
 			// Its class refers to an optional dependency that is absent
