@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -49,8 +50,6 @@ public final class GossipErlangRpc implements ErlangRpc {
 
 	private static final int REASON_LENGTH = 1000;
 
-	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
 	private final GossipClusterService cluster;
 
 	private final ElixirWriter writer;
@@ -65,7 +64,7 @@ public final class GossipErlangRpc implements ErlangRpc {
 	 * call for which none can start, because a failure would run the application's
 	 * callbacks on the JDK's timer.
 	 */
-	private final RetryingExecutor delayedCalls;
+	private final Executor delayedCalls;
 
 	public GossipErlangRpc(GossipClusterService cluster, boolean nodesListed,
 			@Nullable GossipMessageConverter converter, @Nullable ClassLoader loader) {
@@ -139,26 +138,11 @@ public final class GossipErlangRpc implements ErlangRpc {
 		BooleanSupplier waited = () -> isTrusted(call.node()) || left.get().isNegative()
 				|| !(progress.isStarting() || (this.nodesListed && this.cluster.isRunning()));
 		return call.step(() -> JoinProgress.when(waited, GossipErlangRpc::schedule))
-			.thenComposeAsync((linked) -> sendUnlessLate(call, left.get()), (task) -> {
-				this.delayedCalls.execute(task);
-				retryKeptCalls();
-			});
+			.thenComposeAsync((linked) -> sendUnlessLate(call, left.get()), this.delayedCalls);
 	}
 
 	private static void schedule(Runnable task, long nanos) {
 		CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run).execute(task);
-	}
-
-	/**
-	 * A node that has stopped has no loop to do this.
-	 */
-	private void retryKeptCalls() {
-		if (this.delayedCalls.hasKeptTasks()) {
-			schedule(() -> {
-				this.delayedCalls.retry();
-				retryKeptCalls();
-			}, RETRY_NANOS);
-		}
 	}
 
 	private CompletableFuture<Term> sendUnlessLate(Call call, Duration left) {

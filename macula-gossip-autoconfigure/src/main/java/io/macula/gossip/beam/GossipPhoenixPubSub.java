@@ -92,8 +92,10 @@ public final class GossipPhoenixPubSub
 
 	public void subscribe(String topic, String event, ResolvableType parameter, Consumer<@Nullable Object> listener) {
 		ListenerWatch watch = ServiceInternals.of(this.cluster).watchListeners("Phoenix broadcasts");
-		this.subscriptions.add(new Subscription(topic, event, parameter,
-				(value) -> watch.run(() -> listener.accept(value)), this.reader, this.statistics, this.memory));
+		Subscription subscription = new Subscription(topic, event, parameter,
+				(value) -> watch.run(() -> listener.accept(value)), this.reader, this.statistics, this.memory);
+		subscription.start();
+		this.subscriptions.add(subscription);
 	}
 
 	@Override

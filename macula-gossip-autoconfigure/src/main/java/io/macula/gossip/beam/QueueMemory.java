@@ -1,11 +1,13 @@
 package io.macula.gossip.beam;
 
+import io.macula.gossip.concurrent.SizedBacklog;
+
 /**
  * Limits the total size of the messages that wait for Phoenix listeners. A listener gets
  * no more room once its queue is as large as the room that is left, so one stuck listener
  * takes only about half. Thread-safe.
  */
-final class QueueMemory {
+final class QueueMemory implements SizedBacklog.Limit {
 
 	private static final long MAX_BYTES = 64 * 1024 * 1024;
 
@@ -15,17 +17,15 @@ final class QueueMemory {
 		this.free = Math.min(heapBytes / 6, MAX_BYTES);
 	}
 
-	/**
-	 * Reserve room for a message.
-	 * @param queued what the listener has reserved already
-	 */
-	synchronized boolean reserve(long queued, long size) {
+	@Override
+	public synchronized boolean reserve(long queued, long size) {
 		boolean room = queued < this.free && size <= this.free;
 		this.free -= room ? size : 0;
 		return room;
 	}
 
-	synchronized void release(long size) {
+	@Override
+	public synchronized void release(long size) {
 		this.free += size;
 	}
 

@@ -2,9 +2,7 @@ package io.macula.gossip.beam;
 
 import java.lang.reflect.Type;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -12,7 +10,8 @@ import java.util.function.Supplier;
 import io.macula.gossip.broadcast.Statistics;
 import io.macula.gossip.concurrent.LogThrottle;
 import io.macula.gossip.concurrent.OwnedThreads;
-import io.macula.gossip.concurrent.RetryingExecutor;
+import io.macula.gossip.concurrent.SerialQueue;
+import io.macula.gossip.concurrent.SizedBacklog;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
@@ -47,28 +46,31 @@ final class Subscription {
 
 	private final OwnedThreads threads = new OwnedThreads();
 
-	private final ThreadPoolExecutor thread = this.threads.pool("gossip-phoenix-listener-", 1, Integer.MAX_VALUE);
-
-	private final RetryingExecutor executor = new RetryingExecutor(this.thread);
+	private final ThreadPoolExecutor thread = this.threads.single("gossip-phoenix-listener-");
 
 	private final LogThrottle failures = new LogThrottle(10, Duration.ofSeconds(1), System.nanoTime());
 
 	private final AtomicBoolean explained = new AtomicBoolean();
 
-	private final QueueMemory memory;
+	private final SizedBacklog<Queued> backlog;
 
-	private volatile long bytes;
+	private final SerialQueue<Queued> queue;
 
 	Subscription(String pattern, String event, ResolvableType parameter, Consumer<@Nullable Object> listener,
 			ElixirReader values, Statistics statistics, QueueMemory memory) {
-		this.memory = memory;
+		this.backlog = new SizedBacklog<>(Queued::size, memory);
+		this.queue = new SerialQueue<>(this.thread, this.backlog,
+				(queued) -> deliver(queued.topic(), queued.envelope().get()));
 		this.pattern = pattern;
 		this.event = event;
 		this.parameter = parameter;
 		this.listener = listener;
 		this.values = values;
 		this.statistics = statistics;
-		this.thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+	}
+
+	void start() {
+		OwnedThreads.keep(this.thread);
 	}
 
 	boolean matches(String topic) {
@@ -86,7 +88,7 @@ final class Subscription {
 			return;
 		}
 		long size = topic.length() + envelope.size();
-		if (this.bytes + size <= MAX_DECODED_BYTES) {
+		if (this.backlog.bytes() + size <= MAX_DECODED_BYTES) {
 			enqueue(topic, size, () -> envelope);
 		}
 		else {
@@ -100,21 +102,14 @@ final class Subscription {
 	}
 
 	private void enqueue(String topic, long size, Supplier<Envelope> envelope) {
-		if (!reserve(size)) {
+		if (this.queue.offer(new Queued(topic, size, envelope))) {
+			this.statistics.count(Statistics.Result.RECEIVED, 1);
+		}
+		else {
 			this.statistics.discarded(Statistics.Result.MISSED, this.pattern,
 					"Dropping Phoenix broadcasts on '%s', because the listener's queue is full at %d KiB. The meter macula.gossip.broadcasts counts them. Broadcast less at once, or make the listener faster."
-						.formatted(this.pattern, this.bytes / 1024));
-			return;
+						.formatted(this.pattern, this.backlog.bytes() / 1024));
 		}
-		this.statistics.count(Statistics.Result.RECEIVED, 1);
-		this.executor.execute(() -> {
-			try {
-				deliver(topic, envelope.get());
-			}
-			finally {
-				release(size);
-			}
-		});
 	}
 
 	private void explainUnlessAnotherEvent(Envelope envelope) {
@@ -123,18 +118,6 @@ final class Subscription {
 					"The @PhoenixListener for the event '%s' on '%s' skips messages without an event, such as %s. It receives {:event, payload}, {Module, :event, payload} and channel broadcasts. For other messages, remove the event and declare a Term."
 						.formatted(this.event, this.pattern, LogText.sanitize(envelope.message().toString(100))));
 		}
-	}
-
-	private synchronized boolean reserve(long size) {
-		boolean room = this.memory.reserve(this.bytes, size);
-		this.bytes += room ? size : 0;
-		return room;
-	}
-
-	private synchronized void release(long size) {
-		this.memory.release(size);
-		this.bytes -= size;
-		notifyAll();
 	}
 
 	private void deliver(String topic, Envelope envelope) {
@@ -180,21 +163,22 @@ final class Subscription {
 		return Term.class.isAssignableFrom(this.parameter.toClass());
 	}
 
-	synchronized void awaitIdle(long deadline) throws InterruptedException {
-		while (this.bytes > 0 && !this.threads.includesCurrent() && deadline - System.nanoTime() > 0) {
-			TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
-		}
+	void awaitIdle(long deadline) throws InterruptedException {
+		this.queue.awaitIdle(deadline);
 	}
 
 	void close() {
-		int dropped = this.executor.discard() + this.thread.getQueue().drainTo(new ArrayList<>());
+		int dropped = this.queue.discard().size();
 		if (dropped > 0) {
 			this.statistics.count(Statistics.Result.MISSED, dropped);
-			logger.warn(
-					"Dropped %d Phoenix broadcasts on '%s' at shutdown, because the listener was still busy or had no thread"
-						.formatted(dropped, this.pattern));
+			logger.warn("Dropped %d Phoenix broadcasts on '%s' at shutdown, because the listener was still busy"
+				.formatted(dropped, this.pattern));
 		}
 		this.threads.shutDown(this.thread);
+	}
+
+	private record Queued(String topic, long size, Supplier<Envelope> envelope) {
+
 	}
 
 }

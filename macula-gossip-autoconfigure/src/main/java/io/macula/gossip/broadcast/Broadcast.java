@@ -4,8 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipEvent;
@@ -20,7 +23,6 @@ import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.support.LogText;
 import io.macula.gossip.support.Mocks;
-import io.macula.gossip.support.OwnCalls;
 import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.support.Standalone;
 import io.macula.gossip.support.WarningSource;
@@ -62,7 +64,14 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 
 	private final OwnedThreads threads = new OwnedThreads();
 
+	/**
+	 * Until the channel is in use, this thread exits when it is idle.
+	 */
 	private final ThreadPoolExecutor thread;
+
+	private final AtomicBoolean threadsStarted = new AtomicBoolean();
+
+	private volatile BooleanSupplier inUse = () -> true;
 
 	private final ChannelTimer timer;
 
@@ -110,11 +119,42 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 		this.joining = new Joining(cluster, this.destinations, this.timer, () -> this.statistics.warn("unjoined", "",
 				"This node's %s reached no other node, because none of its peers has responded. Check macula.gossip.peers. If this node may run alone, list it there too."
 					.formatted(policy.items())));
-		this.callbacks = new CallbackQueue(channel, this.timer, (callback) -> OwnCalls.runCallback(cluster, callback),
-				this.statistics);
+		this.callbacks = new CallbackQueue(channel, this.timer, this::retrying, this.statistics);
 		this.trust = new SenderTrust(cluster);
-		this.thread = this.threads.pool("gossip-broadcast-" + channel.label() + "-", 1, Integer.MAX_VALUE);
+		this.thread = this.threads.pool("gossip-broadcast-" + channel.label() + "-", 1);
 		this.thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+	}
+
+	private Executor retrying(Executor executor) {
+		return ServiceInternals.of(this.cluster).retrying(executor);
+	}
+
+	/**
+	 * Start no threads with the application, unless it is known to use this channel. The
+	 * caller calls {@link #startThreads()} on the first use.
+	 */
+	public void startThreadsOnlyIf(BooleanSupplier inUse) {
+		this.inUse = inUse;
+	}
+
+	/**
+	 * Start the channel's threads, which then stay. In a shortage of threads, they start
+	 * as soon as they can.
+	 */
+	public void startThreads() {
+		if (this.threadsStarted.get() || this.threadsStarted.getAndSet(true)) {
+			return;
+		}
+		this.thread.allowCoreThreadTimeOut(false);
+		try {
+			for (Executor executor : List.of(this.thread, this.timer.thread(), this.callbacks.thread())) {
+				retrying(executor).execute(() -> {
+				});
+			}
+		}
+		catch (RejectedExecutionException ex) {
+			// The channel has been destroyed
+		}
 	}
 
 	/**
@@ -122,7 +162,7 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 	 */
 	public void open(Receiver receiver) {
 		Mocks.messengerOf(this.cluster).ifPresent((messenger) -> {
-			Inbox inbox = new Inbox(receiver, this.thread, this.statistics,
+			Inbox inbox = new Inbox(receiver, retrying(this.thread), this.statistics,
 					ServiceInternals.of(this.cluster).watchListeners("cluster " + this.policy.items()), this.startedAt);
 			this.receiver = receiver;
 			this.inbox = inbox;
@@ -347,6 +387,9 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 		this.running = true;
 		this.refusing = false;
 		this.joining.start();
+		if (this.inUse.getAsBoolean()) {
+			startThreads();
+		}
 	}
 
 	/**
@@ -420,7 +463,7 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 			int dropped = inbox.discard();
 			if (dropped > 0 && this.policy.has(ChannelPolicy.Option.MATTERS_AT_SHUTDOWN)) {
 				this.statistics.warn("dropped", "",
-						"Dropped %d received %s at shutdown, because a listener was still busy or had no thread. Move slow work out of the listeners."
+						"Dropped %d received %s at shutdown, because a listener was still busy. Move slow work out of the listeners."
 							.formatted(dropped, this.policy.items()));
 			}
 		}

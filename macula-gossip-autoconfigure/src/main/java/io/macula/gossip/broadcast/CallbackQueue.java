@@ -6,6 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 import io.macula.gossip.concurrent.OwnedThreads;
 import org.jspecify.annotations.Nullable;
@@ -28,14 +29,13 @@ final class CallbackQueue implements Executor {
 
 	private final OwnedThreads threads = new OwnedThreads();
 
-	private final ExecutorService pool;
+	private final ExecutorService firstThread;
+
+	private final Executor first;
+
+	private final ExecutorService others;
 
 	private final ChannelTimer timer;
-
-	/**
-	 * Does the work if the first thread cannot start. It may use the calling thread.
-	 */
-	private final Executor fallback;
 
 	private final Statistics statistics;
 
@@ -47,11 +47,21 @@ final class CallbackQueue implements Executor {
 
 	private long retryAt = System.nanoTime();
 
-	CallbackQueue(Channel channel, ChannelTimer timer, Executor fallback, Statistics statistics) {
-		this.pool = this.threads.elastic("gossip-broadcast-" + channel.label() + "-callback-");
+	/**
+	 * Create a queue without starting its thread.
+	 * @param retrying makes an executor's tasks wait if its thread cannot start
+	 */
+	CallbackQueue(Channel channel, ChannelTimer timer, UnaryOperator<Executor> retrying, Statistics statistics) {
+		String name = "gossip-broadcast-" + channel.label() + "-callback";
+		this.firstThread = this.threads.single(name);
+		this.first = retrying.apply(this.firstThread);
+		this.others = this.threads.elastic(name + "-");
 		this.timer = timer;
-		this.fallback = fallback;
 		this.statistics = statistics;
+	}
+
+	Executor thread() {
+		return this.firstThread;
 	}
 
 	@Override
@@ -66,13 +76,13 @@ final class CallbackQueue implements Executor {
 			}
 		}
 		if (first) {
-			startWorker(this.fallback);
+			startWorker(this.first);
 		}
 	}
 
 	private synchronized void watch() {
 		if (!this.watched) {
-			this.timer.scheduleOrKeep(this::addWorkers, MAX_WAIT_NANOS);
+			this.timer.schedule(this::addWorkers, MAX_WAIT_NANOS);
 			this.watched = true;
 		}
 	}
@@ -82,8 +92,10 @@ final class CallbackQueue implements Executor {
 	 */
 	private void addWorkers() {
 		int added = 0;
+		boolean idle;
 		synchronized (this) {
 			this.watched = false;
+			idle = this.workers == 0;
 			Task oldest = this.queue.peek();
 			if (oldest == null) {
 				return;
@@ -101,42 +113,29 @@ final class CallbackQueue implements Executor {
 			watch();
 		}
 		for (; added > 0; added--) {
-			startWorker(Runnable::run);
+			startWorker(idle ? this.first : this.others);
 		}
 	}
 
-	private void startWorker(Executor withoutThread) {
+	private void startWorker(Executor executor) {
 		try {
-			this.pool.execute(this::work);
+			executor.execute(this::work);
 		}
 		catch (RejectedExecutionException ex) {
 			// After shutdown, every future still completes
 			work();
 		}
-		catch (Error ex) {
-			// The fallback can be blocked
-			watch();
-			withoutThread.execute(this::workUnlessOnATimer);
+		catch (OutOfMemoryError ex) {
+			synchronized (this) {
+				this.workers--;
+				this.retryAt = System.nanoTime() + RETRY_NANOS;
+				// The others may have ended meanwhile
+				watch();
+				notifyAll();
+			}
+			this.statistics.warn("threads", "",
+					"Callbacks of published events wait behind one that blocks, because no thread can start. Look for a thread leak, or raise the process's limit on threads.");
 		}
-	}
-
-	/**
-	 * A timer leaves the tasks queued, because a callback may block. The watch tries
-	 * again, unless the channel has been closed.
-	 */
-	private void workUnlessOnATimer() {
-		if (!OwnedThreads.isTimer() || this.timer.isClosed()) {
-			work();
-			return;
-		}
-		synchronized (this) {
-			this.workers--;
-			this.retryAt = System.nanoTime() + RETRY_NANOS;
-			watch();
-			notifyAll();
-		}
-		this.statistics.warn("threads", "",
-				"Callbacks of published events wait, because no thread can start. Look for a thread leak, or raise the process's limit on threads.");
 	}
 
 	private void work() {
@@ -162,7 +161,8 @@ final class CallbackQueue implements Executor {
 	}
 
 	void close() {
-		this.pool.shutdown();
+		this.firstThread.shutdown();
+		this.others.shutdown();
 		this.threads.awaitEnd();
 	}
 

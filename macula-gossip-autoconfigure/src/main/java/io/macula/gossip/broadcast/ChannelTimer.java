@@ -9,7 +9,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.concurrent.OwnedThreads;
-import io.macula.gossip.concurrent.RetryingExecutor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The timer that sends one channel's delayed batches. All outboxes share its thread, so
@@ -17,72 +17,49 @@ import io.macula.gossip.concurrent.RetryingExecutor;
  */
 class ChannelTimer {
 
-	private final OwnedThreads timerThread;
+	private final OwnedThreads threads = new OwnedThreads();
 
 	private final ScheduledThreadPoolExecutor timer;
 
 	private final Set<Future<?>> retries = ConcurrentHashMap.newKeySet();
 
 	ChannelTimer(Channel channel) {
-		this(channel, new OwnedThreads());
+		this.timer = this.threads.timer("gossip-broadcast-" + channel.label() + "-timer-");
 	}
 
-	ChannelTimer(Channel channel, OwnedThreads timerThread) {
-		this.timerThread = timerThread;
-		this.timer = timerThread.timer("gossip-broadcast-" + channel.label() + "-timer-");
+	Executor thread() {
+		return this.timer;
 	}
 
 	/**
 	 * Run a task after a delay.
-	 * @return {@code false} if this timer is closed or has failed
+	 * @return {@code false} if this timer is closed, or its thread has yet to start
 	 */
 	boolean schedule(Runnable task, long nanos) {
-		try {
-			submit(task, nanos);
-			return true;
-		}
-		catch (RejectedExecutionException | Error ex) {
-			return false;
-		}
+		return submit(task, nanos) != null;
 	}
 
 	/**
-	 * Run a task after a delay, or later if the thread cannot start. Does nothing if this
-	 * timer is closed.
-	 */
-	void scheduleOrKeep(Runnable task, long nanos) {
-		keep(task, (kept) -> submit(kept, nanos));
-	}
-
-	/**
-	 * Like {@link #scheduleOrKeep}, for a task that {@link #close()} drops.
+	 * Like {@link #schedule}, for a task that {@link #close()} drops.
 	 */
 	void scheduleRetry(Runnable task, long nanos) {
-		keep(task, (kept) -> {
-			this.retries.removeIf(Future::isDone);
-			this.retries.add(submit(kept, nanos));
-		});
+		this.retries.removeIf(Future::isDone);
+		Future<?> retry = submit(task, nanos);
+		if (retry != null) {
+			this.retries.add(retry);
+		}
 	}
 
 	/**
-	 * One call at a time, or it could count on the thread that another is failing to
-	 * start, and its task would wait until one can.
+	 * A task for which the thread fails to start stays queued for it.
 	 */
-	private synchronized Future<?> submit(Runnable task, long nanos) {
-		return this.timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
-	}
-
-	private static void keep(Runnable task, Executor scheduler) {
+	private @Nullable Future<?> submit(Runnable task, long nanos) {
 		try {
-			new RetryingExecutor(scheduler).execute(task);
+			return this.timer.schedule(task, nanos, TimeUnit.NANOSECONDS);
 		}
-		catch (RejectedExecutionException ex) {
-			// The channel has been destroyed
+		catch (RejectedExecutionException | OutOfMemoryError ex) {
+			return null;
 		}
-	}
-
-	boolean isClosed() {
-		return this.timer.isShutdown();
 	}
 
 	/**
@@ -92,7 +69,7 @@ class ChannelTimer {
 	void close() {
 		this.timer.shutdown();
 		this.retries.forEach((retry) -> retry.cancel(false));
-		this.timerThread.awaitEnd();
+		this.threads.awaitEnd();
 	}
 
 }

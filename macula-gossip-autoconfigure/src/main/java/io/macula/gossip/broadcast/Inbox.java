@@ -1,8 +1,6 @@
 package io.macula.gossip.broadcast;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,7 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.concurrent.RetryingExecutor;
+import io.macula.gossip.concurrent.SerialQueue;
+import io.macula.gossip.concurrent.SizedBacklog;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.support.ListenerWatch;
 import io.macula.gossip.support.LogText;
@@ -38,8 +37,6 @@ final class Inbox {
 
 	private final Receiver receiver;
 
-	private final RetryingExecutor thread;
-
 	private final Statistics statistics;
 
 	private final ListenerWatch watch;
@@ -48,7 +45,9 @@ final class Inbox {
 
 	private final Sender own = new Sender(0, 0);
 
-	private final Deque<Task> queue = new ArrayDeque<>();
+	private final SizedBacklog<Task> backlog = new SizedBacklog<>(Task::size, Inbox::fits);
+
+	private final SerialQueue<Task> queue;
 
 	/**
 	 * The nodes whose departure is queued. A node that flaps is queued once.
@@ -70,20 +69,16 @@ final class Inbox {
 	 */
 	private long arrivedAt;
 
-	private int bytes;
-
-	private boolean working;
-
 	/**
-	 * Whether a wait for room timed out, and no task has ended since.
+	 * How many tasks had ended when a wait for room last timed out.
 	 */
-	private boolean blocked;
+	private volatile long blockedAt = -1;
 
 	Inbox(Receiver receiver, Executor thread, Statistics statistics, ListenerWatch watch, long startedAt) {
 		this.startedAt = startedAt;
 		this.watch = watch;
 		this.receiver = receiver;
-		this.thread = new RetryingExecutor(thread);
+		this.queue = new SerialQueue<>(thread, this.backlog, this::run);
 		this.statistics = statistics;
 	}
 
@@ -91,29 +86,37 @@ final class Inbox {
 	 * Queue a batch, waiting briefly for room.
 	 * @return how many of its first items were queued
 	 */
-	synchronized int accept(NodeName node, Batch batch) throws InterruptedException {
+	int accept(NodeName node, Batch batch) throws InterruptedException {
 		long now = System.nanoTime();
 		Sender sender = begin(node, batch, now);
 		long deadline = now + ROOM_TIMEOUT.toNanos();
 		int accepted = 0;
-		for (Batch.Entry entry : batch.entries()) {
-			Item item = entry.item();
-			if (!awaitRoom(item.size(), deadline)) {
-				missed(node, sender, (batch.stream() == 0) ? batch.entries().size() - accepted : 0);
+		while (accepted < batch.entries().size()) {
+			Batch.Entry entry = batch.entries().get(accepted);
+			if (tryAdd(node, sender, entry, now)) {
+				accepted++;
+			}
+			else if (!awaitRoom(entry.item().size(), deadline)) {
 				break;
 			}
-			add(node, sender, entry, now);
-			accepted++;
 		}
 		finish(node, sender, batch, accepted);
 		return accepted;
+	}
+
+	private synchronized boolean tryAdd(NodeName node, Sender sender, Batch.Entry entry, long now) {
+		boolean room = hasRoom(entry.item().size());
+		if (room) {
+			add(node, sender, entry, now);
+		}
+		return room;
 	}
 
 	/**
 	 * Queue a batch if all of it fits.
 	 */
 	synchronized boolean tryAccept(NodeName node, Batch batch) {
-		if (this.bytes + batch.entries().stream().mapToLong((entry) -> entry.item().size()).sum() > MAX_BYTES) {
+		if (!hasRoom(batch.entries().stream().mapToLong((entry) -> entry.item().size()).sum())) {
 			return false;
 		}
 		long now = System.nanoTime();
@@ -127,7 +130,7 @@ final class Inbox {
 	 * An item from before the application's start is no loss, because the state that the
 	 * application has loaded is newer.
 	 */
-	private Sender begin(NodeName node, Batch batch, long now) {
+	private synchronized Sender begin(NodeName node, Batch batch, long now) {
 		if (batch.earlierAge() != Batch.NONE
 				&& batch.earlierAge() <= TimeUnit.NANOSECONDS.toMillis(now - this.startedAt)) {
 			mayHaveMissed(node);
@@ -156,7 +159,8 @@ final class Inbox {
 		return this.arrivedAt;
 	}
 
-	private void finish(NodeName node, Sender sender, Batch batch, int accepted) {
+	private synchronized void finish(NodeName node, Sender sender, Batch batch, int accepted) {
+		missed(node, sender, (batch.stream() == 0) ? batch.entries().size() - accepted : 0);
 		missed(node, sender, batch.last() - sender.last);
 		sender.last = Math.max(sender.last, batch.last());
 		sender.received.removeUpTo(batch.confirmed());
@@ -179,7 +183,7 @@ final class Inbox {
 	 * @return {@code false} if the queue is full
 	 */
 	synchronized boolean acceptOwn(@Nullable NodeName self, Item item, Runnable handler) {
-		if (this.bytes + item.size() <= MAX_BYTES) {
+		if (hasRoom(item.size())) {
 			this.own.gap = null;
 			add(item.size(), handler);
 			return true;
@@ -194,14 +198,11 @@ final class Inbox {
 	 * Empty the queue, because the listeners are being destroyed.
 	 * @return how many items it held
 	 */
-	synchronized int discard() {
-		int items = (int) this.queue.stream().filter((task) -> task.size() > 0).count();
-		this.queue.forEach((task) -> this.bytes -= task.size());
-		this.queue.clear();
-		return items;
+	int discard() {
+		return (int) this.queue.discard().stream().filter((task) -> task.size() > 0).count();
 	}
 
-	synchronized int waiting() {
+	int waiting() {
 		return this.queue.size();
 	}
 
@@ -227,10 +228,8 @@ final class Inbox {
 		}
 	}
 
-	synchronized void awaitIdle(long deadline) throws InterruptedException {
-		while (this.working && deadline - System.nanoTime() > 0) {
-			TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
-		}
+	void awaitIdle(long deadline) throws InterruptedException {
+		this.queue.awaitIdle(deadline);
 	}
 
 	private Sender sender(NodeName node, Batch batch) {
@@ -245,15 +244,29 @@ final class Inbox {
 		return sender;
 	}
 
+	private static boolean fits(long queued, long size) {
+		return queued + size <= MAX_BYTES;
+	}
+
+	/**
+	 * Under this object's lock, the room stays free until the caller takes it.
+	 */
+	private boolean hasRoom(long size) {
+		return fits(this.backlog.bytes(), size);
+	}
+
+	/**
+	 * After a timeout, nobody waits again until the receiver has made progress.
+	 */
 	private boolean awaitRoom(int size, long deadline) throws InterruptedException {
-		while (this.bytes + size > MAX_BYTES) {
-			if (this.blocked || size > MAX_BYTES || deadline - System.nanoTime() <= 0) {
-				this.blocked = this.working;
-				return false;
-			}
-			TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+		if (size > MAX_BYTES || this.blockedAt == this.queue.consumed()) {
+			return false;
 		}
-		return true;
+		boolean room = this.queue.await(() -> hasRoom(size), deadline);
+		if (!room) {
+			this.blockedAt = this.queue.consumed();
+		}
+		return room;
 	}
 
 	/**
@@ -274,35 +287,16 @@ final class Inbox {
 	}
 
 	private void add(int size, Runnable action) {
-		this.bytes += size;
-		this.queue.add(new Task(size, action));
-		if (this.working) {
-			this.thread.retry();
-		}
-		else {
-			this.thread.execute(this::work);
-			this.working = true;
-		}
+		this.queue.offer(new Task(size, action));
 	}
 
-	private void work() {
-		for (Task task = next(0); task != null; task = next(task.size())) {
-			try {
-				this.watch.run(task.action());
-			}
-			catch (RuntimeException | Error ex) {
-				logger.error("A listener of a cluster event failed", LogText.sanitizeMessages(ex));
-			}
+	private void run(Task task) {
+		try {
+			this.watch.run(task.action());
 		}
-	}
-
-	private synchronized @Nullable Task next(int freed) {
-		this.bytes -= freed;
-		this.blocked = false;
-		Task task = this.queue.poll();
-		this.working = task != null;
-		notifyAll();
-		return task;
+		catch (RuntimeException | Error ex) {
+			logger.error("A listener of a cluster event failed", LogText.sanitizeMessages(ex));
+		}
 	}
 
 	private record Task(int size, Runnable action) {

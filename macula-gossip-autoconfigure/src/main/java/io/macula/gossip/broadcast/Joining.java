@@ -58,7 +58,7 @@ final class Joining {
 	 */
 	void held() {
 		if (this.polling.compareAndSet(false, true)) {
-			JoinProgress.when(this::catchUp, this.timer::scheduleOrKeep).whenComplete((joined, failure) -> {
+			JoinProgress.when(this::catchUp, this.timer::schedule).whenComplete((joined, failure) -> {
 				this.polling.set(false);
 				release();
 			});

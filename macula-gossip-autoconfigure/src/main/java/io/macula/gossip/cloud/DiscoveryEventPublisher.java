@@ -95,7 +95,7 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 		boolean registers = this.cluster.isReady() && this.registered.compareAndSet(false, true);
 		if (registers) {
 			// From now on, membership changes do not wait for the application's listeners
-			ServiceInternals.of(this.cluster).observe(this.context, this::update);
+			ServiceInternals.of(this.cluster).observe(this.context, this::update, this.repeater.start());
 			if (!hasAnotherRegistry()) {
 				this.context.publishEvent(new NodeRegisteredEvent(this, this.cluster));
 			}

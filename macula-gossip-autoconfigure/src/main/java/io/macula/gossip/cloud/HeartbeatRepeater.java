@@ -1,8 +1,9 @@
 package io.macula.gossip.cloud;
 
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.concurrent.OwnedThreads;
@@ -19,13 +20,21 @@ final class HeartbeatRepeater {
 
 	private final OwnedThreads threads = new OwnedThreads();
 
-	private final ScheduledExecutorService timer = this.threads.timer("gossip-heartbeat-");
+	private final ScheduledThreadPoolExecutor timer = this.threads.timer("gossip-heartbeat-");
 
 	private @Nullable Future<?> next;
 
 	private int repeats;
 
 	private boolean closed;
+
+	/**
+	 * Start the thread, and return it for the heartbeats that report a change.
+	 */
+	Executor start() {
+		OwnedThreads.keep(this.timer);
+		return this.timer;
+	}
 
 	synchronized void restart(Runnable heartbeat) {
 		this.repeats = 0;

@@ -93,6 +93,7 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 	@Override
 	public void register(Class<?> type) {
 		this.types.register(ResolvableType.forClass(type));
+		this.broadcast.startThreads();
 	}
 
 	/**
@@ -133,6 +134,7 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 			item.headers().put(EventReceiver.TYPE_ARGUMENTS, EventTypes.argumentsOf(generic));
 			type = generic.getType();
 		}
+		this.broadcast.startThreads();
 		this.broadcast.checkSize(item);
 		this.broadcast.checkForBeamNodes(item, audience);
 		if (converter instanceof CheckingConverter checking && !this.broadcast.isStandalone()) {

@@ -21,7 +21,6 @@ import io.macula.gossip.GossipNode;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.cloud.NodeAddresses;
 import io.macula.gossip.cloud.ServiceNames;
-import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.support.JoinProgress;
 import io.macula.gossip.support.ServiceInternals;
 import org.apache.commons.logging.Log;
@@ -124,7 +123,8 @@ final class GossipNameResolver extends NameResolver {
 		}
 		this.resolving = true;
 		this.resolved = this.cluster.getTrustedNodes();
-		Executor offload = new RetryingExecutor(Objects.requireNonNull(this.args.getOffloadExecutor()));
+		Executor offload = ServiceInternals.of(this.cluster)
+			.retrying(Objects.requireNonNull(this.args.getOffloadExecutor()));
 		CompletableFuture.supplyAsync(this::lookUp, offload).whenCompleteAsync((found, failure) -> {
 			this.resolving = false;
 			if (this.listener != null && failure != null) {
@@ -164,8 +164,9 @@ final class GossipNameResolver extends NameResolver {
 	 */
 	private void retryLater() {
 		if (!this.retryPending) {
-			Executor later = new RetryingExecutor((task) -> this.args.getScheduledExecutorService()
-				.schedule(task, RETRY_MILLIS, TimeUnit.MILLISECONDS));
+			Executor later = ServiceInternals.of(this.cluster)
+				.retrying((task) -> this.args.getScheduledExecutorService()
+					.schedule(task, RETRY_MILLIS, TimeUnit.MILLISECONDS));
 			later.execute(() -> this.args.getSynchronizationContext().execute(() -> {
 				this.retryPending = false;
 				this.resolved = null;

@@ -1,10 +1,8 @@
 package io.macula.gossip.broadcast;
 
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -41,30 +39,6 @@ class ChannelTimerTests {
 		this.timer.scheduleRetry(() -> retried.complete(null), 0);
 		await().until(() -> thread.isDone() && !thread.join().isAlive());
 		assertThat(retried).isNotDone();
-	}
-
-	@Test
-	void taskShouldRunWhenAnotherCallIsFailingToStartTheThread() {
-		CompletableFuture<Void> starting = new CompletableFuture<>();
-		CompletableFuture<Void> mayFail = new CompletableFuture<>();
-		ChannelTimer timer = new ChannelTimer(Channel.EVENTS, new OwnedThreads((task) -> {
-			if (starting.complete(null)) {
-				mayFail.join();
-				throw new OutOfMemoryError("unable to create native thread, for the test");
-			}
-			return new Thread(task);
-		}));
-		CompletableFuture<Boolean> first = CompletableFuture.supplyAsync(() -> timer.schedule(() -> {
-		}, 0), (call) -> new Thread(call).start());
-		await().until(starting::isDone);
-		CompletableFuture<Void> ran = new CompletableFuture<>();
-		Thread second = new Thread(() -> timer.schedule(() -> ran.complete(null), 0));
-		second.start();
-		await("the second call has returned or is waiting").until(() -> second.getState() != Thread.State.RUNNABLE);
-		mayFail.complete(null);
-		assertThat(first).succeedsWithin(Duration.ofSeconds(10)).isEqualTo(false);
-		assertThat(ran).as("the task of the second call").succeedsWithin(Duration.ofSeconds(10));
-		timer.close();
 	}
 
 	@Test

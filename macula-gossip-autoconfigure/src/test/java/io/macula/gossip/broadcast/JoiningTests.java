@@ -16,7 +16,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.BDDMockito.given;
-import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -59,8 +58,7 @@ class JoiningTests {
 
 	private Receipt publish() {
 		ChannelTimer timer = mock(ChannelTimer.class);
-		willAnswer((call) -> CompletableFuture.runAsync(call.getArgument(0))).given(timer)
-			.scheduleOrKeep(any(), anyLong());
+		given(timer.schedule(any(), anyLong())).will((call) -> CompletableFuture.runAsync(call.getArgument(0)) != null);
 		Destinations destinations = new Destinations(this.cluster, JoiningTests::confirming, false,
 				mock(Runnable.class));
 		Joining joining = new Joining(this.cluster, destinations, timer, mock(Runnable.class));

@@ -21,9 +21,13 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the daemon threads and pools of one component, and remembers them, so that it
- * can wait for them when it closes. The application may close its context on one of them,
- * so the current thread is never interrupted or waited for. Thread-safe.
+ * Creates the daemon threads and executors of one component, and remembers them, so that
+ * it can wait for them when it closes. The application may close its context on one of
+ * them, so the current thread is never interrupted or waited for. Thread-safe.
+ * <p>
+ * A {@link #single} executor and a {@link #timer} keep their thread until they are shut
+ * down. Their feature starts it with {@link #keep}, so that its work does not depend on a
+ * new thread. The idle threads of the pools exit.
  */
 public final class OwnedThreads {
 
@@ -36,8 +40,6 @@ public final class OwnedThreads {
 	 * a daemon, and is left behind.
 	 */
 	private static final Duration END_TIMEOUT = Duration.ofSeconds(1);
-
-	private static final ThreadLocal<@Nullable Boolean> onTimer = new ThreadLocal<>();
 
 	private final Set<Thread> threads = Collections.newSetFromMap(new WeakHashMap<>());
 
@@ -88,10 +90,19 @@ public final class OwnedThreads {
 	}
 
 	/**
-	 * Return whether the current thread is that of a {@link #timer}.
+	 * Start an executor's first thread now, and keep it while it is idle.
 	 */
-	public static boolean isTimer() {
-		return onTimer.get() != null;
+	public static void keep(ThreadPoolExecutor executor) {
+		executor.allowCoreThreadTimeOut(false);
+		executor.prestartCoreThread();
+	}
+
+	/**
+	 * Let an executor's threads exit as soon as they are idle. It still takes tasks.
+	 */
+	public static void release(ThreadPoolExecutor executor) {
+		executor.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
+		executor.allowCoreThreadTimeOut(true);
 	}
 
 	private static Thread daemon(Thread thread, String name) {
@@ -118,21 +129,6 @@ public final class OwnedThreads {
 	}
 
 	/**
-	 * Start a thread with a clean-up action that always runs, and is repeated if memory
-	 * runs out.
-	 */
-	public void start(String name, Runnable task, Runnable cleanup) {
-		start(name, () -> {
-			try {
-				task.run();
-			}
-			finally {
-				ThreadFaults.runUntilDone(cleanup);
-			}
-		});
-	}
-
-	/**
 	 * Return the factory for an executor. A name that ends in a hyphen gets a number.
 	 */
 	public ThreadFactory threadsOf(String executor) {
@@ -141,13 +137,24 @@ public final class OwnedThreads {
 	}
 
 	/**
-	 * Create a pool with a queue, whose idle threads exit.
+	 * Create an executor with one thread and an unbounded queue.
 	 */
-	public ThreadPoolExecutor pool(String name, int threads, int capacity) {
-		ThreadPoolExecutor executor = new ThreadPoolExecutor(threads, threads, IDLE_SECONDS, TimeUnit.SECONDS,
-				new LinkedBlockingQueue<>(capacity), threadsOf(name));
+	public ThreadPoolExecutor single(String name) {
+		return fixed(name, 1);
+	}
+
+	/**
+	 * Create a pool with an unbounded queue.
+	 */
+	public ThreadPoolExecutor pool(String name, int threads) {
+		ThreadPoolExecutor executor = fixed(name, threads);
 		executor.allowCoreThreadTimeOut(true);
 		return executor;
+	}
+
+	private ThreadPoolExecutor fixed(String name, int threads) {
+		return new ThreadPoolExecutor(threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+				threadsOf(name));
 	}
 
 	/**
@@ -164,16 +171,11 @@ public final class OwnedThreads {
 	}
 
 	/**
-	 * Create a timer whose thread exits while nothing is scheduled. Task failures are
-	 * logged, because no caller checks the futures.
+	 * Create a timer with one thread. Task failures are logged, because no caller checks
+	 * the futures.
 	 */
 	public ScheduledThreadPoolExecutor timer(String name) {
 		ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, threadsOf(name)) {
-
-			@Override
-			protected void beforeExecute(Thread thread, Runnable task) {
-				onTimer.set(true);
-			}
 
 			@Override
 			public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
@@ -187,8 +189,6 @@ public final class OwnedThreads {
 
 		};
 		timer.setRemoveOnCancelPolicy(true);
-		timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
-		timer.allowCoreThreadTimeOut(true);
 		return timer;
 	}
 
@@ -206,7 +206,7 @@ public final class OwnedThreads {
 		};
 	}
 
-	private static void log(String name, Throwable failure) {
+	static void log(String name, Throwable failure) {
 		try {
 			logger.error("A task of '%s' failed".formatted(name), failure);
 		}

@@ -1,177 +1,132 @@
 package io.macula.gossip.concurrent;
 
-import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the tasks for which another executor cannot start a thread, and submits them
- * again in order. Each runs at most once. The caller limits their number.
+ * again in order until it can. Each runs at most once. The caller limits their number.
  * <p>
- * Periodic checks call {@link #retryAll()}. That method is static, because a shortage of
- * threads affects the whole process. Thread-safe; the other executor is never called
- * under a lock of this class.
+ * Only an executor that starts threads on demand needs this, such as another library's.
+ * Thread-safe; that executor is never called under a lock of this class.
  */
 public final class RetryingExecutor implements Executor {
 
 	private static final Log logger = LogFactory.getLog(RetryingExecutor.class);
 
 	/**
-	 * The executors that have kept tasks. Also the lock for changing either collection.
+	 * The JVM prints each failure to start a thread.
 	 */
-	private static final Set<RetryingExecutor> stalled = ConcurrentHashMap.newKeySet();
+	private static final Duration DELAY = Duration.ofMillis(200);
 
-	private final Queue<Task> kept = new ConcurrentLinkedQueue<>();
-
-	private final AtomicBoolean retrying = new AtomicBoolean();
+	private final Deque<Runnable> kept = new ArrayDeque<>();
 
 	private final Executor executor;
 
+	private final BiConsumer<Runnable, Duration> timer;
+
+	/**
+	 * Create an executor that retries on the JDK's timer.
+	 */
 	public RetryingExecutor(Executor executor) {
-		this.executor = executor;
+		this(executor,
+				(task, delay) -> CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
+					.execute(task));
 	}
 
 	/**
-	 * Submit the kept tasks of all executors, as far as threads can start.
+	 * Create an executor that retries on a given timer.
+	 * @param timer runs a task after a delay, on a thread that exists
 	 */
-	public static void retryAll() {
-		if (!stalled.isEmpty()) {
-			stalled.forEach(RetryingExecutor::retry);
-		}
+	public RetryingExecutor(Executor executor, BiConsumer<Runnable, Duration> timer) {
+		this.executor = executor;
+		this.timer = timer;
 	}
 
 	@Override
 	public void execute(Runnable action) {
-		Task task = new Task(action);
-		if (!this.kept.isEmpty()) {
-			add(task);
-			retry();
-			return;
+		// An executor can queue a task and still throw
+		AtomicBoolean started = new AtomicBoolean();
+		Runnable task = () -> {
+			if (started.compareAndSet(false, true)) {
+				action.run();
+			}
+		};
+		synchronized (this) {
+			if (!this.kept.isEmpty()) {
+				this.kept.add(task);
+				return;
+			}
 		}
 		try {
 			this.executor.execute(task);
 		}
 		catch (OutOfMemoryError ex) {
-			keep(task, ex);
-		}
-	}
-
-	/**
-	 * Keep a task whose thread has failed to start, for an executor that reports this
-	 * later.
-	 * @param submitted what this object has passed to that executor
-	 */
-	public void keep(Runnable submitted, OutOfMemoryError failure) {
-		Task task = (Task) submitted;
-		if (!task.started.get() && add(task)) {
-			logger.warn(
-					"Failed to start a thread (%s). Events and jobs wait until one can start. Look for a thread leak, or raise the process's limit on threads."
-						.formatted(failure.getMessage()));
-		}
-	}
-
-	/**
-	 * Queue a task, and return whether it is the first of this shortage.
-	 */
-	private boolean add(Task task) {
-		synchronized (stalled) {
-			boolean first = stalled.isEmpty() && !task.wasKept;
-			task.wasKept = true;
-			this.kept.add(task);
-			stalled.add(this);
-			return first;
-		}
-	}
-
-	/**
-	 * Submit the kept tasks, as far as threads can start.
-	 */
-	public void retry() {
-		boolean progress = true;
-		while (progress && !this.kept.isEmpty() && this.retrying.compareAndSet(false, true)) {
-			try {
-				progress = submitFirst();
-			}
-			finally {
-				this.retrying.set(false);
+			if (keep(task)) {
+				ThreadFaults.warnOfShortage(ex);
+				retryLater();
 			}
 		}
 	}
 
 	/**
-	 * The task stays queued meanwhile, so that no new one overtakes it.
+	 * Queue a task, and return whether it is the first.
 	 */
-	private boolean submitFirst() {
-		Task task = this.kept.peek();
+	private synchronized boolean keep(Runnable task) {
+		this.kept.add(task);
+		return this.kept.size() == 1;
+	}
+
+	private void retryLater() {
 		try {
-			if (task != null && !task.started.get()) {
-				this.executor.execute(task);
-			}
-		}
-		catch (OutOfMemoryError ex) {
-			return false;
+			this.timer.accept(this::retry, DELAY);
 		}
 		catch (RejectedExecutionException ex) {
-			logger.debug("Dropped a task that waited for a thread, because its executor has been shut down", ex);
+			logger.debug("Not retrying the tasks that wait for a thread, because the timer has been shut down", ex);
 		}
-		catch (RuntimeException ex) {
-			logger.error("Failed to submit a task that waited for a thread", ex);
-		}
-		synchronized (stalled) {
-			this.kept.remove(task);
-			if (this.kept.isEmpty()) {
-				stalled.remove(this);
-			}
-		}
-		return true;
 	}
 
-	public boolean hasKeptTasks() {
+	/**
+	 * A task stays queued while it is submitted, so that no new one overtakes it.
+	 */
+	private void retry() {
+		for (Runnable task = next(false); task != null; task = next(true)) {
+			try {
+				this.executor.execute(task);
+			}
+			catch (OutOfMemoryError ex) {
+				retryLater();
+				return;
+			}
+			catch (RejectedExecutionException ex) {
+				logger.debug("Dropped a task that waited for a thread, because its executor has been shut down", ex);
+			}
+			catch (RuntimeException ex) {
+				logger.error("Failed to submit a task that waited for a thread", ex);
+			}
+		}
+	}
+
+	private synchronized @Nullable Runnable next(boolean removeFirst) {
+		if (removeFirst) {
+			this.kept.remove();
+		}
+		return this.kept.peek();
+	}
+
+	public synchronized boolean hasKeptTasks() {
 		return !this.kept.isEmpty();
-	}
-
-	/**
-	 * Drop the kept tasks.
-	 * @return their number
-	 */
-	public int discard() {
-		synchronized (stalled) {
-			int count = this.kept.size();
-			this.kept.clear();
-			stalled.remove(this);
-			return count;
-		}
-	}
-
-	/**
-	 * Runs an action once, because an executor can queue a task and still throw.
-	 */
-	private static final class Task implements Runnable {
-
-		private final AtomicBoolean started = new AtomicBoolean();
-
-		private final Runnable action;
-
-		private boolean wasKept;
-
-		Task(Runnable action) {
-			this.action = action;
-		}
-
-		@Override
-		public void run() {
-			if (this.started.compareAndSet(false, true)) {
-				this.action.run();
-			}
-		}
-
 	}
 
 }

@@ -3,23 +3,22 @@ package io.macula.gossip.concurrent;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Records the most recent thread failure, such as running out of memory, threads or file
  * descriptors. The state is static, because such a shortage affects the whole process,
- * whichever thread encounters it. Recording does not allocate, because memory may be
- * exhausted. Thread-safe.
+ * whichever thread encounters it. Thread-safe.
  */
 public final class ThreadFaults {
+
+	private static final Log logger = LogFactory.getLog(ThreadFaults.class);
 
 	private static final long RECENT_NANOS = Duration.ofSeconds(2).toNanos();
 
 	private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
-
-	private static final int PROBE_BYTES = 1 << 16;
-
-	private static volatile byte @Nullable [] memoryProbe;
 
 	private static String thread = "";
 
@@ -53,6 +52,16 @@ public final class ThreadFaults {
 	}
 
 	/**
+	 * Log that work has to wait, because no thread can start for it.
+	 * @param failure what the attempt has thrown
+	 */
+	public static void warnOfShortage(OutOfMemoryError failure) {
+		logger.warn(
+				"Failed to start a thread (%s). Its work waits until one can start. Look for a thread leak, or raise the process's limit on threads."
+					.formatted(failure.getMessage()));
+	}
+
+	/**
 	 * Wrap a task so that an {@link Error} from it is recorded and rethrown.
 	 * @param task the task to wrap
 	 * @return the wrapped task
@@ -70,53 +79,10 @@ public final class ThreadFaults {
 	}
 
 	/**
-	 * Run an essential task, retrying after every {@link VirtualMachineError} until it
-	 * completes.
-	 * @param task the task, which must be safe to repeat after a partial run
-	 */
-	public static void runUntilDone(Runnable task) {
-		boolean interrupted = false;
-		boolean done = false;
-		while (!done) {
-			try {
-				task.run();
-				done = true;
-			}
-			catch (VirtualMachineError ex) {
-				// Memory exhaustion can also surface as an error other than
-				// OutOfMemoryError
-				recordIfError(ex);
-				// Clear the interrupt flag, which would skip the pause
-				interrupted |= Thread.interrupted();
-				pause();
-			}
-		}
-		if (interrupted) {
-			Thread.currentThread().interrupt();
-		}
-	}
-
-	/**
-	 * Sleep for 100 ms after a failure, unless the thread is interrupted. A virtual
-	 * thread may be unable to park when memory is exhausted.
+	 * Sleep for 100 ms after a failure, unless the thread is interrupted.
 	 */
 	public static void pause() {
-		try {
-			LockSupport.parkNanos(PAUSE_NANOS);
-		}
-		catch (VirtualMachineError ex) {
-			// The caller just retries sooner
-		}
-	}
-
-	/**
-	 * Throw {@link OutOfMemoryError} if memory is nearly exhausted. Call this before an
-	 * operation that cannot be retried: if closing a channel fails halfway, a second
-	 * close does nothing.
-	 */
-	public static void requireMemory() {
-		memoryProbe = new byte[PROBE_BYTES];
-		memoryProbe = null;
+		LockSupport.parkNanos(PAUSE_NANOS);
 	}
 
 	/**

@@ -170,15 +170,6 @@ public interface LinkLayer extends AutoCloseable {
 	}
 
 	/**
-	 * Run a callback of the application for which no thread can start, on this thread if
-	 * that holds up no response to {@link #callOwn}.
-	 * @param callback the callback, which may block
-	 */
-	default void runCallback(Runnable callback) {
-		callback.run();
-	}
-
-	/**
 	 * Register a local process under a name.
 	 * @param name the name
 	 * @param handler handles its messages

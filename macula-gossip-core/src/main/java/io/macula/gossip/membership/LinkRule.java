@@ -361,9 +361,8 @@ final class LinkRule implements ConnectionRule {
 	}
 
 	/**
-	 * Give up an attempt that has no outcome in time. The outcome can be lost when the
-	 * process runs out of memory. A link may then be established but unreported, so close
-	 * it too.
+	 * Give up an attempt that has no outcome in time. The outcome can be lost when a
+	 * thread fails. A link may then be established but unreported, so close it too.
 	 */
 	private void attemptTimedOut(MemberEntry entry, long now) {
 		String cause = "no link was made within %d ms".formatted(Duration.ofNanos(this.connectTimeout).toMillis());

@@ -182,12 +182,13 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 			// The service must report that it is running before its first event
 			this.running = starting;
 			try {
+				this.dispatchers.keepThreads();
 				starting.open();
 				this.startedOnce = true;
 			}
 			catch (RuntimeException | Error ex) {
 				this.running = null;
-				Teardown.after(ex, starting::close);
+				Teardown.after(ex, starting::close, this.dispatchers::releaseThreads);
 				throw ex;
 			}
 		}
@@ -206,7 +207,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 			handlers = this.messenger.stopHandlers();
 			ended = RegisteredHandler.awaitIdle(handlers, HANDLING_TIMEOUT);
 			this.running = null;
-			stopping.close();
+			Teardown.run(stopping::close, this.dispatchers::releaseThreads);
 			this.logger.info("Cluster '%s': this node has left".formatted(getCluster()));
 		}
 		// Handlers that wait for another node are unblocked once the links have closed
@@ -233,7 +234,6 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 	@Override
 	public void destroy() {
 		stop();
-		this.dispatchers.releaseThreads();
 		this.settings.threads().awaitEnd();
 	}
 

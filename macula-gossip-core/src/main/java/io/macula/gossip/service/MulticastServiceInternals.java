@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
+import org.springframework.scheduling.TaskScheduler;
 
 /**
  * Gives the integrations what they need from a {@link MulticastGossipClusterService}
@@ -64,13 +65,20 @@ final class MulticastServiceInternals implements ServiceInternals {
 	 * Each feature has its own queue, so no listener or multicaster can delay it.
 	 */
 	@Override
-	public void observe(ApplicationContext context, Consumer<ApplicationEvent> feature) {
-		ContextDestruction.register(context, this.dispatchers.addFeature(feature));
+	public void observe(ApplicationContext context, Consumer<ApplicationEvent> feature, @Nullable Executor thread) {
+		ContextDestruction.register(context, this.dispatchers.addFeature(feature, thread));
+	}
+
+	@Override
+	public RetryingExecutor retrying(Executor executor) {
+		TaskScheduler timer = this.settings.collaborators().taskScheduler();
+		return new RetryingExecutor(executor,
+				(task, delay) -> timer.schedule(task, timer.getClock().instant().plus(delay)));
 	}
 
 	@Override
 	public Runnable watchTrustedNodes(Runnable task, ScheduledExecutorService executor) {
-		Executor retrying = new RetryingExecutor(executor);
+		Executor retrying = retrying(executor);
 		// A rejection stays in the future, and does not reach the gossip loop
 		Runnable watcher = () -> CompletableFuture.completedFuture(true).thenRunAsync(task, retrying);
 		this.local.watchers().add(watcher);

@@ -30,17 +30,4 @@ public final class OwnCalls {
 				: messenger.call(node, process, request, type, timeout);
 	}
 
-	/**
-	 * Run a callback of the application for which no thread can start, without holding up
-	 * the responses to these calls.
-	 */
-	public static void runCallback(GossipClusterService cluster, Runnable callback) {
-		if (cluster.getMessenger() instanceof ProcessDirectory built) {
-			built.runCallback(callback);
-		}
-		else {
-			callback.run();
-		}
-	}
-
 }

@@ -1,6 +1,7 @@
 package io.macula.gossip.support;
 
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -9,6 +10,7 @@ import java.util.function.Consumer;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipEvent;
 import io.macula.gossip.NodeReadinessEvent;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
@@ -30,7 +32,7 @@ final class OwnServiceInternals implements ServiceInternals {
 	}
 
 	@Override
-	public void observe(ApplicationContext context, Consumer<ApplicationEvent> feature) {
+	public void observe(ApplicationContext context, Consumer<ApplicationEvent> feature, @Nullable Executor thread) {
 		((ConfigurableApplicationContext) context).addApplicationListener(new Listener(this.service, feature));
 	}
 

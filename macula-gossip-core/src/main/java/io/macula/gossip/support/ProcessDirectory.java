@@ -40,11 +40,6 @@ public interface ProcessDirectory {
 			Duration timeout);
 
 	/**
-	 * Run a callback for {@link OwnCalls#runCallback}.
-	 */
-	void runCallback(Runnable callback);
-
-	/**
 	 * Return the internals of the service that this messenger belongs to.
 	 */
 	ServiceInternals internals();

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -12,6 +13,8 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipRefusal;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.RetryingExecutor;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
@@ -23,10 +26,27 @@ public interface ServiceInternals {
 
 	/**
 	 * Pass the cluster's up, down, metadata and readiness events to a feature, in order.
+	 * The features share a thread, so it must not block or call the application.
 	 * @param context the feature's context, whose destruction ends the calls. A service
 	 * that no builder has built publishes its events there.
 	 */
-	void observe(ApplicationContext context, Consumer<ApplicationEvent> feature);
+	default void observe(ApplicationContext context, Consumer<ApplicationEvent> feature) {
+		observe(context, feature, null);
+	}
+
+	/**
+	 * Pass the events to a feature that may block.
+	 * @param thread the feature's own, which must run every task that it has accepted
+	 */
+	void observe(ApplicationContext context, Consumer<ApplicationEvent> feature, @Nullable Executor thread);
+
+	/**
+	 * Wrap an executor that starts threads on demand, so that its tasks outlast a
+	 * shortage of threads.
+	 */
+	default RetryingExecutor retrying(Executor executor) {
+		return new RetryingExecutor(executor);
+	}
 
 	/**
 	 * Run a task whenever the trusted nodes may have changed. Unlike the events, that

@@ -1,6 +1,8 @@
 package io.macula.gossip.concurrent;
 
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -26,13 +28,15 @@ class RetryingExecutorTests {
 
 	private final List<Integer> ran = new CopyOnWriteArrayList<>();
 
-	private ExecutorService pool = this.threads.pool("worker", 1, Integer.MAX_VALUE);
+	private ExecutorService pool = this.threads.pool("worker", 1);
 
-	private final RetryingExecutor executor = new RetryingExecutor((task) -> this.pool.execute(task));
+	private final Queue<Runnable> timer = new ArrayDeque<>();
+
+	private final RetryingExecutor executor = new RetryingExecutor((task) -> this.pool.execute(task),
+			(task, delay) -> this.timer.add(task));
 
 	@AfterEach
 	void close() {
-		this.executor.discard();
 		this.pool.shutdownNow();
 	}
 
@@ -45,10 +49,10 @@ class RetryingExecutorTests {
 		this.shortage.begin();
 		execute(1);
 		execute(2);
-		RetryingExecutor.retryAll();
+		this.timer.remove().run();
 		assertThat(this.ran).isEmpty();
 		this.shortage.end();
-		RetryingExecutor.retryAll();
+		this.timer.remove().run();
 		assertRan(1, 2);
 	}
 
@@ -58,17 +62,8 @@ class RetryingExecutorTests {
 		execute(1);
 		this.shortage.end();
 		execute(2);
+		this.timer.remove().run();
 		assertRan(1, 2);
-	}
-
-	@Test
-	void discardedTaskShouldNotRun() {
-		this.shortage.begin();
-		execute(1);
-		assertThat(this.executor.discard()).isOne();
-		this.shortage.end();
-		execute(2);
-		assertRan(2);
 	}
 
 	@Test
@@ -76,9 +71,9 @@ class RetryingExecutorTests {
 		this.shortage.begin();
 		execute(1);
 		this.pool.shutdown();
-		RetryingExecutor.retryAll();
+		this.timer.remove().run();
 		Awaitility.await().until(() -> catchThrowable(() -> execute(2)) instanceof RejectedExecutionException);
-		assertThat(this.executor.discard()).isZero();
+		assertThat(this.executor.hasKeptTasks()).isFalse();
 	}
 
 	private void execute(int number) {
@@ -86,8 +81,7 @@ class RetryingExecutorTests {
 	}
 
 	private void assertRan(Integer... numbers) {
-		// Another test's node may be making the retry
-		Awaitility.await().until(() -> this.ran.size() >= numbers.length);
+		assertThat(this.timer).isEmpty();
 		this.pool.shutdown();
 		Awaitility.await().until(this.pool::isTerminated);
 		assertThat(this.ran).containsExactly(numbers);

@@ -1,13 +1,11 @@
 package io.macula.gossip.concurrent;
 
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests for {@link ThreadFaults}.
@@ -38,21 +36,6 @@ class ThreadFaultsTests {
 			throw new StackOverflowError("deep");
 		}).run());
 		assertThat(ThreadFaults.recentFailure(this.begun)).endsWith("java.lang.StackOverflowError: deep");
-	}
-
-	@Test
-	void taskShouldBeRetriedAfterAnOutOfMemoryError() {
-		AtomicInteger attempts = new AtomicInteger();
-		ThreadFaults.runUntilDone(() -> {
-			if (attempts.incrementAndGet() < 3) {
-				throw new OutOfMemoryError("full");
-			}
-		});
-		assertThat(attempts).hasValue(3);
-		assertThat(ThreadFaults.recentFailure(this.begun)).endsWith("java.lang.OutOfMemoryError: full");
-		assertThatIllegalStateException().isThrownBy(() -> ThreadFaults.runUntilDone(() -> {
-			throw new IllegalStateException("it would be so each time");
-		}));
 	}
 
 }

@@ -4,27 +4,22 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 
 import io.macula.gossip.fixture.ClusterView;
 import io.macula.gossip.fixture.HostCluster;
 import io.macula.gossip.fixture.JvmPeer;
-import io.macula.gossip.testing.Loopback;
 import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.Unix;
 import io.macula.gossip.testing.WireScript;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
-import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * Tests for processes that have used up their file descriptors or most of their heap.
@@ -86,47 +81,6 @@ class ExhaustionTests {
 		assertHealthy();
 	}
 
-	/**
-	 * An {@link OutOfMemoryError} can occur at any step of opening a link, and the test
-	 * cannot choose the step. To make it likely that several different steps fail, the
-	 * test opens eight links while the heap is full. Two processes have only one link per
-	 * cluster, so each process joins eight clusters.
-	 */
-	@Test
-	@Tag("once")
-	void nodeShouldLinkWithNewNodesAfterRecoveringFromAFullHeap() {
-		List<Integer> ports = IntStream.range(0, 8).mapToObj((i) -> Loopback.freePort()).toList();
-		JvmPeer starved = startInAll("starved", ports);
-		await().until(starved::isReady);
-		JvmPeer other = startInAll("other", ports);
-		await().until(() -> starved.reports("up").size() >= ports.size() && other.reports("up").size() >= ports.size());
-		starved.command("whole-heap 5000");
-		startInAll("newcomer", ports);
-		await().until(() -> !starved.reports("returned").isEmpty());
-		try {
-			ports.forEach(this::awaitLinked);
-		}
-		catch (ConditionTimeoutException ex) {
-			assumeThat(starved.log())
-				.as("the test is skipped after a NoClassDefFoundError, because the JVM cannot recover")
-				.noneMatch((line) -> line.contains("NoClassDefFoundError"));
-			throw ex;
-		}
-		long lastUp = starved.reports("up").stream().mapToLong(JvmPeer.Report::at).max().orElseThrow();
-		System.out.printf("Linked %d ms after the heap was released%n",
-				lastUp - starved.reports("returned").get(0).at());
-	}
-
-	private void awaitLinked(int port) {
-		for (JvmPeer peer : this.hosts.peers()) {
-			await().untilAsserted(
-					() -> assertThat(peer.status("of-" + port)).as("health and membership status of node %s", peer)
-						.contains("health UP")
-						.filteredOn((line) -> line.matches("member .* CONNECTED"))
-						.hasSize(2));
-		}
-	}
-
 	private int linkPort(String node) throws Exception {
 		try (WireScript script = new WireScript(this.hosts.epmdPort())) {
 			return script.portOf(node);
@@ -146,16 +100,6 @@ class ExhaustionTests {
 					.contains("health UP");
 			});
 		}
-	}
-
-	private JvmPeer startInAll(String name, List<Integer> ports) {
-		List<String> settings = new ArrayList<>();
-		for (int port : ports) {
-			settings.addAll(List.of("--", "cluster=of-" + port, "name=" + name + port + "@127.0.0.1", "port=" + port,
-					"epmd=" + this.hosts.epmdPort(), "ttl=0", "interval=300",
-					"interfaces=" + String.join(",", Loopback.INTERFACES)));
-		}
-		return this.hosts.add(new JvmPeer(List.of(), settings.subList(1, settings.size()).toArray(String[]::new)));
 	}
 
 	private static ConditionFactory await() {

@@ -424,7 +424,7 @@ public final class GossipTestNetwork implements GossipClusterBuilderCustomizer {
 	 * to be closed.
 	 */
 	private static Executor threads(int maxThreads) {
-		ThreadPoolExecutor executor = new OwnedThreads().pool("gossip-test-network", maxThreads, Integer.MAX_VALUE);
+		ThreadPoolExecutor executor = new OwnedThreads().pool("gossip-test-network", maxThreads);
 		executor.setKeepAliveTime(1, TimeUnit.SECONDS);
 		return executor;
 	}

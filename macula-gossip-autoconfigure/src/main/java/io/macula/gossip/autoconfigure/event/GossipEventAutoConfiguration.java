@@ -2,6 +2,7 @@ package io.macula.gossip.autoconfigure.event;
 
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
@@ -27,6 +28,7 @@ import reactor.core.publisher.Mono;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -83,9 +85,14 @@ public final class GossipEventAutoConfiguration {
 	}
 
 	@Bean
-	Broadcast gossipEventBroadcast(GossipClusterService cluster, LateBeans lateBeans, GossipProperties properties) {
-		return new Broadcast(cluster, Channel.EVENTS, ChannelPolicy.forEvents("events"), lateBeans.converter(),
-				properties.getDistribution().getMaxMessageSize());
+	Broadcast gossipEventBroadcast(GossipClusterService cluster, LateBeans lateBeans, GossipProperties properties,
+			ListenerTypeCollector collector, ConfigurableListableBeanFactory beans) {
+		Broadcast broadcast = new Broadcast(cluster, Channel.EVENTS, ChannelPolicy.forEvents("events"),
+				lateBeans.converter(), properties.getDistribution().getMaxMessageSize());
+		broadcast.startThreadsOnlyIf(() -> !collector.types().names().isEmpty()
+				|| Stream.of("gossipClusterEventPublisher", "gossipReactiveClusterEventPublisher")
+					.anyMatch((publisher) -> beans.getDependentBeans(publisher).length > 0));
+		return broadcast;
 	}
 
 	/**

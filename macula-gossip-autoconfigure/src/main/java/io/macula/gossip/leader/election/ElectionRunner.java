@@ -22,7 +22,6 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.broadcast.Audience;
 import io.macula.gossip.concurrent.OwnedThreads;
-import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
@@ -86,7 +85,8 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 
 		this.publisher = publisher;
 		ListenerWatch watch = ServiceInternals.of(cluster).watchListeners("leadership events");
-		this.events = new LeadershipEvents(source, (event) -> watch.run(() -> publish(event)), this::step);
+		this.events = new LeadershipEvents(source, (event) -> watch.run(() -> publish(event)), this::step,
+				ServiceInternals.of(cluster)::retrying);
 		this.candidate = new Candidate(settings, this.events, LogFactory.getLog(Leadership.class),
 				System::currentTimeMillis);
 		this.loop = new ElectionLoop(settings, new ServiceClusterState(cluster, this::requestStep),
@@ -209,6 +209,7 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 		if (!this.started) {
 			this.started = true;
 			if (this.settings.candidate()) {
+				this.events.start();
 				messenger.register(PROCESS, this::respond);
 			}
 			long period = Math.min(STEP.toNanos(), this.settings.maxPause().toNanos() / 10);
@@ -309,7 +310,8 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 
 	@Override
 	public void close() {
-		this.timerThread.shutDown(this.timer);
+		this.timer.shutdown();
+		this.timerThread.awaitEnd();
 		this.events.close();
 		synchronized (this) {
 			if (this.started) {
@@ -320,7 +322,7 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 
 	@Override
 	public void observe(ApplicationContext context) {
-		ServiceInternals.of(this.cluster).observe(context, this::membershipChanged);
+		ServiceInternals.of(this.cluster).observe(context, this::membershipChanged, this.timer);
 	}
 
 	private void membershipChanged(ApplicationEvent event) {
@@ -330,7 +332,6 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 	}
 
 	private void tick() {
-		RetryingExecutor.retryAll();
 		update(this.loop::tick);
 		act();
 	}

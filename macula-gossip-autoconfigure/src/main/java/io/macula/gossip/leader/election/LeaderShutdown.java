@@ -3,14 +3,12 @@ package io.macula.gossip.leader.election;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Supplier;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.Internal;
 import io.macula.gossip.concurrent.OwnedThreads;
-import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.job.RunningJobs;
 import io.macula.gossip.leader.job.StopLog;
@@ -18,6 +16,7 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -26,7 +25,7 @@ import org.springframework.context.SmartLifecycle;
  * lifecycle beans that a job uses still run. Used by the thread that closes the context.
  */
 @Internal
-public final class LeaderShutdown implements SmartLifecycle {
+public final class LeaderShutdown implements SmartLifecycle, DisposableBean {
 
 	/**
 	 * The wait for an ordinary handover, and again for interrupted jobs.
@@ -42,7 +41,11 @@ public final class LeaderShutdown implements SmartLifecycle {
 
 	private final OwnedThreads threads = new OwnedThreads();
 
-	private final ExecutorService waiting = this.threads.elastic("gossip-leader-stop");
+	/**
+	 * Waiting on the closing thread would delay the other beans of the phase, and ignore
+	 * Spring's timeout.
+	 */
+	private final ThreadPoolExecutor waiting = this.threads.single("gossip-leader-stop");
 
 	private volatile @Nullable LeadershipRunner runner;
 
@@ -107,6 +110,7 @@ public final class LeaderShutdown implements SmartLifecycle {
 
 	@Override
 	public void start() {
+		OwnedThreads.keep(this.waiting);
 	}
 
 	@Override
@@ -133,18 +137,7 @@ public final class LeaderShutdown implements SmartLifecycle {
 		long start = System.nanoTime();
 		LeadershipEvents events = listeners ? runner.events() : null;
 		long deadline = start + Handover.TIMEOUT.toNanos();
-		// Without a thread, each retry checks whether the wait is over. Waiting on this
-		// thread would delay the other beans of the phase, and ignore Spring's timeout.
-		Executor unlessOver = new RetryingExecutor((wait) -> {
-			if (System.nanoTime() - deadline >= 0
-					|| (jobs.isDone() && (events == null || !events.hasListenersToAwait()))) {
-				callback.run();
-			}
-			else {
-				this.waiting.execute(wait);
-			}
-		});
-		unlessOver.execute(() -> {
+		this.waiting.execute(() -> {
 			try {
 				await(events, jobs, start + StopLog.DELAY.toNanos());
 				if (!Thread.currentThread().isInterrupted()) {
@@ -184,6 +177,11 @@ public final class LeaderShutdown implements SmartLifecycle {
 	@Override
 	public int getPhase() {
 		return Integer.MAX_VALUE / 2;
+	}
+
+	@Override
+	public void destroy() {
+		this.threads.shutDown(this.waiting);
 	}
 
 }

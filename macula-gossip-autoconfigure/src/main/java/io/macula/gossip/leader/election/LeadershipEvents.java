@@ -3,9 +3,11 @@ package io.macula.gossip.leader.election;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.macula.gossip.concurrent.OwnedThreads;
@@ -21,7 +23,8 @@ import org.springframework.context.ApplicationEvent;
 
 /**
  * Delivers leadership events one at a time, on a thread other than the election's. A
- * listener that blocks can be left behind. Thread-safe.
+ * listener that blocks can be left behind, and only then is a further thread needed.
+ * Thread-safe.
  */
 final class LeadershipEvents implements Candidate.Listeners {
 
@@ -39,18 +42,26 @@ final class LeadershipEvents implements Candidate.Listeners {
 
 	private final OwnedThreads threads = new OwnedThreads();
 
-	private final ExecutorService pool = this.threads.elastic("gossip-leader-events-");
+	private final ThreadPoolExecutor pool = this.threads.single("gossip-leader-events-");
 
-	private final RetryingExecutor executor = new RetryingExecutor(this.pool);
+	private final RetryingExecutor executor;
 
 	private CompletableFuture<Boolean> last = CompletableFuture.completedFuture(true);
 
 	private volatile @Nullable Delivery current;
 
-	LeadershipEvents(Leadership source, Consumer<ApplicationEvent> publisher, Runnable afterEach) {
+	LeadershipEvents(Leadership source, Consumer<ApplicationEvent> publisher, Runnable afterEach,
+			Function<Executor, RetryingExecutor> retrying) {
 		this.source = source;
 		this.afterEach = afterEach;
 		this.publisher = publisher;
+		this.executor = retrying.apply(this.pool);
+		// The queue is unbounded, so only the core size counts
+		this.pool.setMaximumPoolSize(Integer.MAX_VALUE);
+	}
+
+	void start() {
+		OwnedThreads.keep(this.pool);
 	}
 
 	@Override
@@ -79,8 +90,30 @@ final class LeadershipEvents implements Candidate.Listeners {
 		catch (RuntimeException | Error ex) {
 			LeadershipPublisher.log(delivery.event(), ex);
 		}
-		delivery.done().complete(true);
+		if (!delivery.done().complete(true)) {
+			addThreads(-1);
+		}
 		this.afterEach.run();
+	}
+
+	/**
+	 * Let the next event pass a delivery, on another thread.
+	 * @return {@code false} if the delivery has ended
+	 */
+	private boolean abandon(Delivery delivery) {
+		if (delivery.done().isDone()) {
+			return false;
+		}
+		addThreads(1);
+		boolean abandoned = delivery.done().complete(false);
+		if (!abandoned) {
+			addThreads(-1);
+		}
+		return abandoned;
+	}
+
+	private synchronized void addThreads(int count) {
+		this.pool.setCorePoolSize(this.pool.getCorePoolSize() + count);
 	}
 
 	@Override
@@ -90,7 +123,7 @@ final class LeadershipEvents implements Candidate.Listeners {
 			return null;
 		}
 		String listener = describe(delivery);
-		return delivery.done().complete(false) ? listener : null;
+		return abandon(delivery) ? listener : null;
 	}
 
 	/**
@@ -130,7 +163,7 @@ final class LeadershipEvents implements Candidate.Listeners {
 	synchronized void skipClosingListener() {
 		Delivery delivery = this.current;
 		if (delivery != null && delivery.done() != this.last && OwnedThreads.isClosing(delivery.thread())) {
-			delivery.done().complete(false);
+			abandon(delivery);
 		}
 	}
 
@@ -142,7 +175,6 @@ final class LeadershipEvents implements Candidate.Listeners {
 		try {
 			skipClosingListener();
 			while (hasListenersToAwait() && deadline - System.nanoTime() > 0) {
-				this.executor.retry();
 				// Nothing signals that a listener has called System.exit
 				TimeUnit.NANOSECONDS.timedWait(this, Math.min(POLL.toNanos(), deadline - System.nanoTime()));
 				skipClosingListener();
@@ -162,7 +194,7 @@ final class LeadershipEvents implements Candidate.Listeners {
 	}
 
 	void close() {
-		if (this.executor.discard() > 0) {
+		if (this.executor.hasKeptTasks()) {
 			logger
 				.warn("Dropped a leadership event at shutdown, because no thread could be started for its listeners.");
 		}

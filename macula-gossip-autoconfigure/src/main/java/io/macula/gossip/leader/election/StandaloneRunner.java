@@ -36,7 +36,7 @@ final class StandaloneRunner implements LeadershipRunner {
 		this.leading = candidate;
 		ListenerWatch watch = ServiceInternals.of(cluster).watchListeners("leadership events");
 		this.events = new LeadershipEvents(source, (event) -> watch.run(() -> publisher.publish(event)), () -> {
-		});
+		}, ServiceInternals.of(cluster)::retrying);
 	}
 
 	@Override
@@ -83,6 +83,7 @@ final class StandaloneRunner implements LeadershipRunner {
 			if (!starts || !this.candidate) {
 				return;
 			}
+			this.events.start();
 			change(true);
 		}
 		this.events.await(START_TIMEOUT);

@@ -9,7 +9,6 @@ import java.util.function.ToIntFunction;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.concurrent.OwnedThreads;
-import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.gate.JobGate;
@@ -37,7 +36,7 @@ public final class JobCalls {
 
 	private final OwnedThreads threads = new OwnedThreads();
 
-	private final ThreadPoolExecutor startUp = this.threads.pool("gossip-leader-start-up-", 1, Integer.MAX_VALUE);
+	private final ThreadPoolExecutor startUp = this.threads.single("gossip-leader-start-up-");
 
 	private final ThreadPoolExecutor listeners = this.threads.elastic("gossip-leader-listeners-", Integer.MAX_VALUE);
 
@@ -59,8 +58,8 @@ public final class JobCalls {
 		this.statistics = statistics;
 		BeanFactory beans = context.getBeanFactory();
 		this.context = context;
-		this.jobs = new LeaderJobs((afterStep) -> JobGate.of(beans.getBean(Leadership.class), afterStep),
-				new RetryingExecutor(this.startUp), new RetryingExecutor(this.listeners), System::nanoTime, logger);
+		this.jobs = new LeaderJobs((afterStep) -> JobGate.of(beans.getBean(Leadership.class), afterStep), this.startUp,
+				this.listeners, System::nanoTime, logger);
 		running.awaitTasksWhile(this.jobs.tasks()::arePartwayThroughAJob);
 
 		// Only SpringApplication makes a context ready, without which it never leads
@@ -137,6 +136,9 @@ public final class JobCalls {
 				ScopedJobBeans.targetOf(Objects.requireNonNull(call.getThis())),
 				() -> Caller.runPostponed(() -> this.keepAlive.runTask(() -> callAgain(job, call))));
 		if (job.triggers().startUpCall()) {
+			if (!begun) {
+				OwnedThreads.keep(this.startUp);
+			}
 			this.keepAlive.taskCalled(begun);
 		}
 		return begun;

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import io.macula.gossip.NodeDownEvent;
+import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.leader.gate.JobGate;
 import io.macula.gossip.support.ServiceInternals;
 import org.apache.commons.logging.Log;
@@ -35,6 +36,8 @@ final class NodeDownCalls {
 	private final AtomicBoolean overflowed = new AtomicBoolean();
 
 	private boolean delivering;
+
+	private volatile boolean lacksThread;
 
 	NodeDownCalls(Supplier<JobGate> gate, Executor executor, Log logger) {
 		this.gate = gate;
@@ -90,7 +93,20 @@ final class NodeDownCalls {
 			}
 			this.delivering = true;
 		}
-		this.executor.execute(this::deliver);
+		try {
+			this.executor.execute(this::deliver);
+			this.lacksThread = false;
+		}
+		catch (OutOfMemoryError ex) {
+			// The election's next step tries again
+			if (!this.lacksThread) {
+				ThreadFaults.warnOfShortage(ex);
+			}
+			this.lacksThread = true;
+			synchronized (this) {
+				this.delivering = false;
+			}
+		}
 	}
 
 	private void deliver() {

@@ -1,9 +1,12 @@
 package io.macula.gossip.leader.election;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import io.macula.gossip.concurrent.IsolatedThreads;
+import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.testing.ThreadShortage;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -25,7 +28,7 @@ class LeadershipEventsTests {
 		SimpleApplicationEventMulticaster multicaster = new SimpleApplicationEventMulticaster();
 		multicaster.addApplicationListener(this::block);
 		LeadershipEvents events = new LeadershipEvents(mock(Leadership.class), multicaster::multicastEvent, () -> {
-		});
+		}, RetryingExecutor::new);
 		try {
 			events.publish(false);
 			Awaitility.await().until(() -> this.released.getNumberOfDependents() > 0);
@@ -44,12 +47,42 @@ class LeadershipEventsTests {
 		try (MockedStatic<IsolatedThreads> threads = mockStatic(IsolatedThreads.class)) {
 			threads.when(IsolatedThreads::platform).thenReturn(shortage);
 			// The thread stays busy after its listener has returned
-			events = new LeadershipEvents(mock(Leadership.class), (event) -> shortage.begin(), this.released::join);
+			events = new LeadershipEvents(mock(Leadership.class), (event) -> shortage.begin(), this.released::join,
+					RetryingExecutor::new);
 		}
 		try {
 			events.publish(true).join();
 			events.publish(false);
 			assertThat(events.awaitedListener()).isEqualTo("the listeners of a leadership event");
+		}
+		finally {
+			this.released.complete(null);
+			events.close();
+		}
+	}
+
+	@Test
+	void eventBehindABlockedListenerShouldOutlastAShortageOfThreads() {
+		ThreadShortage shortage = new ThreadShortage();
+		LeadershipEvents events;
+		try (MockedStatic<IsolatedThreads> threads = mockStatic(IsolatedThreads.class)) {
+			threads.when(IsolatedThreads::platform).thenReturn(shortage);
+			events = new LeadershipEvents(mock(Leadership.class), (event) -> {
+				if (event instanceof LeadershipGrantedEvent) {
+					block(event);
+				}
+			}, () -> {
+			}, RetryingExecutor::new);
+		}
+		try {
+			events.publish(true);
+			CompletableFuture<?> revoked = events.publish(false);
+			Awaitility.await().until(() -> this.released.getNumberOfDependents() > 0);
+			shortage.begin();
+			assertThat(events.leaveBehind()).contains("LeadershipGrantedEvent");
+			shortage.awaitFailure("leader-events");
+			shortage.end();
+			assertThat(revoked).succeedsWithin(Duration.ofSeconds(30));
 		}
 		finally {
 			this.released.complete(null);

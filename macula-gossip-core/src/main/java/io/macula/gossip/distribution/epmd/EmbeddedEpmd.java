@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
 import io.macula.gossip.concurrent.OwnedThreads;
-import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.epmd.EpmdException.Reason;
 import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.net.QuietClose;
@@ -65,10 +64,6 @@ public final class EmbeddedEpmd implements AutoCloseable {
 	public static EmbeddedEpmd start(int port, Collection<InetAddress> addresses, ListeningScope scope,
 			EpmdLimits limits) throws EpmdException {
 		List<Closeable> opened = new ArrayList<>();
-		Runnable closing = () -> {
-			ThreadFaults.requireMemory();
-			opened.forEach(QuietClose::close);
-		};
 		boolean started = false;
 		try {
 			// The first channel close in a JVM needs a file descriptor of its own.
@@ -102,7 +97,7 @@ public final class EmbeddedEpmd implements AutoCloseable {
 		finally {
 			if (!started) {
 				// Otherwise the port could stay bound forever without being served
-				ThreadFaults.runUntilDone(closing);
+				opened.forEach(QuietClose::close);
 			}
 		}
 	}

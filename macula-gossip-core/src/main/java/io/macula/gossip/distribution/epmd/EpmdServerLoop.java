@@ -73,11 +73,6 @@ final class EpmdServerLoop implements Runnable {
 	private volatile @Nullable EpmdDaemon successor;
 
 	/**
-	 * Allocated up front, because memory may be exhausted when it is needed.
-	 */
-	private final Runnable closing = this::closeAll;
-
-	/**
 	 * Create a loop.
 	 * @param selector the selector, closed when the loop ends
 	 * @param listeners bound, non-blocking channels, closed when the loop ends
@@ -118,7 +113,7 @@ final class EpmdServerLoop implements Runnable {
 		finally {
 			this.closed = true;
 			// A port that is bound but not served would break EPMD for the whole host
-			ThreadFaults.runUntilDone(this.closing);
+			closeAll();
 		}
 	}
 
@@ -343,7 +338,6 @@ final class EpmdServerLoop implements Runnable {
 	 * registration reconnects immediately, and takes over if nothing is listening.
 	 */
 	private void closeAll() {
-		ThreadFaults.requireMemory();
 		releasePort();
 		for (SelectionKey key : this.selector.keys()) {
 			if (key.attachment() instanceof EpmdServerConnection connection) {

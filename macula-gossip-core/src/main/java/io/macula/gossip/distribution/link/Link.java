@@ -166,17 +166,16 @@ public final class Link {
 	 */
 	public void start(OwnedThreads threads, Executor writers) {
 		this.writers = writers;
-		Runnable end = this::readerEnded;
 		boolean started = false;
 		try {
-			threads.start("gossip-link-" + this.peer.name(), this::read, end);
+			threads.start("gossip-link-" + this.peer.name(), this::read);
 			started = true;
 			startWriter();
 		}
 		finally {
 			if (!started) {
 				this.closeReason.compareAndSet(null, "the link's thread could not be started");
-				ThreadFaults.runUntilDone(end);
+				readerEnded();
 			}
 		}
 	}
@@ -376,11 +375,14 @@ public final class Link {
 		catch (RuntimeException | Error ex) {
 			failed("failed to process a received message", ex);
 		}
+		finally {
+			readerEnded();
+		}
 	}
 
 	/**
-	 * Clean up and notify the receiver again, because the thread that closed the link may
-	 * have run out of memory before doing so.
+	 * Clean up and notify the receiver, because the thread that closed the link may have
+	 * failed before doing so.
 	 */
 	private void readerEnded() {
 		close("the link's reader thread ended");
@@ -449,16 +451,6 @@ public final class Link {
 	}
 
 	private void write(Duration readerTimeout) {
-		try {
-			writeOrClose(readerTimeout);
-		}
-		catch (OutOfMemoryError ex) {
-			// The writer is still claimed, so the link must not stay open
-			ThreadFaults.runUntilDone(() -> close("the link's writer thread ended"));
-		}
-	}
-
-	private void writeOrClose(Duration readerTimeout) {
 		try {
 			this.writer.run(this::isOpen);
 		}

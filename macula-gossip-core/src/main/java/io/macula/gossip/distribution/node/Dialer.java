@@ -75,7 +75,7 @@ final class Dialer {
 		this.timer = timer;
 		this.connector = connector;
 		int size = settings.limits().connecting();
-		this.executor = settings.threads().pool("gossip-dial-" + settings.name(), size, Integer.MAX_VALUE);
+		this.executor = settings.threads().pool("gossip-dial-" + settings.name(), size);
 		this.hostExecutor = new FairHostExecutor(this.executor, size, MAX_QUEUED_PER_THREAD * size, System::nanoTime);
 		this.ports = new NodePorts(settings.epmd());
 	}
@@ -143,7 +143,7 @@ final class Dialer {
 					return Dialer.this.run(dial);
 				}
 				finally {
-					// End the attempt even if there was no memory to report its outcome
+					// End the attempt even if reporting its outcome has failed
 					if (!dial.hasYielded()) {
 						dial.end();
 					}

@@ -175,7 +175,8 @@ public final class DistributionNode implements LinkLayer {
 				? LinkAcceptor.open(this.settings, this.threads, this.admission::admit) : null;
 		this.acceptor = acceptor;
 		this.callbacks.start();
-		this.writers.prestartCoreThread();
+		OwnedThreads.keep(this.writers);
+		OwnedThreads.keep(this.timer);
 		this.listener.start(this.threads, "gossip-links-" + this.settings.name());
 		if (acceptor == null) {
 			return;
@@ -241,9 +242,6 @@ public final class DistributionNode implements LinkLayer {
 		Link link = this.table.link(node);
 		if (link != null) {
 			link.abort(reason);
-			// An earlier removal may have failed, for example when out of memory, and the
-			// stale entry would block a new link
-			this.table.remove(link, reason);
 		}
 	}
 
@@ -339,11 +337,6 @@ public final class DistributionNode implements LinkLayer {
 
 	private static <T extends @Nullable Object> CompletableFuture<T> noLink(NodeName node, String name) {
 		return Calls.failed(CallException.Reason.NODE_DOWN, name, node, "there is no link to the node");
-	}
-
-	@Override
-	public void runCallback(Runnable callback) {
-		this.callbacks.runCallback(callback);
 	}
 
 	/**

@@ -6,7 +6,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the application's callbacks on call responses. A callback may block, even on the
@@ -28,8 +27,6 @@ public final class CallbackExecutor {
 	 */
 	private final ThreadPoolExecutor ownReserve;
 
-	private volatile @Nullable Thread ownReserveThread;
-
 	/**
 	 * Create an executor without starting any thread.
 	 * @param threads creates the threads
@@ -38,18 +35,16 @@ public final class CallbackExecutor {
 	 */
 	public CallbackExecutor(OwnedThreads threads, String name, int maxThreads) {
 		this.pool = threads.elastic(name, maxThreads);
-		this.reserve = threads.pool(name, 1, Integer.MAX_VALUE);
-		this.reserve.allowCoreThreadTimeOut(false);
-		this.ownReserve = threads.pool(name, 1, Integer.MAX_VALUE);
-		this.ownReserve.allowCoreThreadTimeOut(false);
+		this.reserve = threads.single(name);
+		this.ownReserve = threads.single(name);
 	}
 
 	/**
 	 * Start the reserve threads.
 	 */
 	public void start() {
-		this.reserve.prestartCoreThread();
-		this.ownReserve.prestartCoreThread();
+		OwnedThreads.keep(this.reserve);
+		OwnedThreads.keep(this.ownReserve);
 	}
 
 	/**
@@ -69,21 +64,7 @@ public final class CallbackExecutor {
 	 * @param task the task
 	 */
 	void runOwn(Runnable task) {
-		run(task, () -> {
-			this.ownReserveThread = Thread.currentThread();
-			task.run();
-		}, this.ownReserve);
-	}
-
-	/**
-	 * Run a callback of the application on this thread, unless that is a timer or the
-	 * reserve for the starter's own responses. The other reserve is the last resort,
-	 * because the callback may wait for a call that needs it.
-	 * @param task the callback
-	 */
-	public void runCallback(Runnable task) {
-		boolean mustNotBlock = Thread.currentThread() == this.ownReserveThread || OwnedThreads.isTimer();
-		runIn(mustNotBlock ? this.reserve : Runnable::run, task);
+		run(task, task, this.ownReserve);
 	}
 
 	private void run(Runnable task, Runnable fallback, Executor reserve) {

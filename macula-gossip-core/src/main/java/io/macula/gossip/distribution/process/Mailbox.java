@@ -32,11 +32,6 @@ public final class Mailbox {
 
 	private final HandlerFailures failures;
 
-	/**
-	 * Allocated in advance, because memory may be short when it is needed.
-	 */
-	private final Runnable drainTask;
-
 	private final Queue<Delivery> deliveries = new ArrayDeque<>();
 
 	private boolean running;
@@ -55,7 +50,6 @@ public final class Mailbox {
 		this.capacity = capacity;
 		this.drops = drops;
 		this.failures = new HandlerFailures(name);
-		this.drainTask = () -> handler.runBatch(this::deliverAll);
 	}
 
 	String name() {
@@ -113,9 +107,7 @@ public final class Mailbox {
 
 	private void start(NodeName from) {
 		try {
-			// Retry on failure, or the mailbox would stay marked as running and never
-			// deliver again
-			this.executor.execute(() -> ThreadFaults.runUntilDone(this.drainTask));
+			this.executor.execute(() -> this.handler.runBatch(this::deliverAll));
 		}
 		catch (RuntimeException | OutOfMemoryError ex) {
 			ThreadFaults.recordIfError(ex);
@@ -165,7 +157,6 @@ public final class Mailbox {
 
 	private @Nullable Delivery next() {
 		synchronized (this.deliveries) {
-			// Report before polling, so that running out of memory here loses no message
 			if (this.deliveries.size() <= this.capacity / 2 + 1) {
 				reportDropped();
 			}

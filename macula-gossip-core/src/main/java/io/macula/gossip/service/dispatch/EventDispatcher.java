@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -17,18 +16,16 @@ import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeReadinessEvent;
-import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.concurrent.SerialQueue;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import io.macula.gossip.support.DeliveredEvent;
 import io.macula.gossip.support.ListenerWatch;
 import io.macula.gossip.support.LogText;
 import org.apache.commons.logging.Log;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers events to listeners one at a time and in order. It uses a dedicated thread
- * that ends when idle. Thread-safe.
+ * Delivers events to listeners one at a time and in order. Thread-safe.
  */
 public final class EventDispatcher {
 
@@ -50,19 +47,11 @@ public final class EventDispatcher {
 	 */
 	private final Map<NodeName, GossipNode> delivered = new ConcurrentHashMap<>();
 
-	private final PriorityEventQueue queue;
+	private final PriorityEventQueue backlog;
 
-	private final Executor executor;
-
-	private final Runnable awaitListeners;
-
-	private final Object monitor = new Object();
+	private final SerialQueue<GossipEvent> queue;
 
 	private final ListenerWatch watch = new ListenerWatch("membership events");
-
-	private boolean delivering;
-
-	private volatile @Nullable Thread thread;
 
 	/**
 	 * Create a dispatcher.
@@ -79,25 +68,22 @@ public final class EventDispatcher {
 	public EventDispatcher(Executor executor, int maxDiscovered, List<Supplier<List<Consumer<GossipEvent>>>> listeners,
 			List<Supplier<List<Consumer<NodeReadinessEvent>>>> readinessListeners, Log logger, RateLimitedLog warnings,
 			Runnable awaitListeners) {
-		this.awaitListeners = awaitListeners;
 		this.listeners = List.copyOf(listeners);
 		this.readinessListeners = List.copyOf(readinessListeners);
-		this.queue = new PriorityEventQueue(maxDiscovered, LONG_BACKLOG);
+		this.backlog = new PriorityEventQueue(maxDiscovered, LONG_BACKLOG);
 		this.logger = logger;
 		this.warnings = warnings;
-		this.executor = executor;
+		this.queue = new SerialQueue<>(executor, this.backlog, (event) -> {
+			awaitListeners.run();
+			DeliveredEvent.deliver(event, this::deliver);
+		});
 	}
 
 	/**
 	 * Queue an event for delivery on the dispatcher's thread.
 	 */
 	public void dispatch(GossipEvent event) {
-		enqueue(event);
-		startDelivery();
-	}
-
-	void enqueue(GossipEvent event) {
-		boolean added = this.queue.add(event);
+		boolean added = this.queue.offer(event);
 		if (!added || this.queue.size() >= LONG_BACKLOG) {
 			this.warnings.defer(RateLimitedLog.Kind.EVENTS,
 					() -> "A listener is blocking and %d events are queued%s. Move slow work to another thread."
@@ -109,42 +95,8 @@ public final class EventDispatcher {
 		return this.watch;
 	}
 
-	/**
-	 * Start delivering queued events if no thread is doing so. The system may have been
-	 * unable to create a thread when they were queued.
-	 */
-	public void resume() {
-		try {
-			startDelivery();
-		}
-		catch (RuntimeException | OutOfMemoryError ex) {
-			ThreadFaults.recordIfError(ex);
-			// Still no thread available
-		}
-	}
-
-	private void startDelivery() {
-		synchronized (this.monitor) {
-			if (this.delivering || this.queue.size() == 0) {
-				return;
-			}
-			this.delivering = true;
-		}
-		boolean started = false;
-		try {
-			this.executor.execute(this::deliverAll);
-			started = true;
-		}
-		finally {
-			// The next event or resume() tries again
-			if (!started) {
-				deliveryEnded();
-			}
-		}
-	}
-
 	public EventStatistics statistics() {
-		return new EventStatistics(this.queue.size(), this.queue.dropped());
+		return new EventStatistics(this.queue.size(), this.backlog.dropped());
 	}
 
 	/**
@@ -153,55 +105,12 @@ public final class EventDispatcher {
 	 * @return whether they were delivered in time
 	 */
 	public boolean awaitDelivery(Duration timeout) {
-		if (OwnedThreads.isClosing(this.thread)) {
-			return false;
-		}
-		long deadline = System.nanoTime() + timeout.toNanos();
 		try {
-			synchronized (this.monitor) {
-				for (long left = timeout.toNanos(); this.delivering && left > 0; left = deadline - System.nanoTime()) {
-					TimeUnit.NANOSECONDS.timedWait(this.monitor, left);
-				}
-				return !this.delivering;
-			}
+			return this.queue.awaitIdle(System.nanoTime() + timeout.toNanos());
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 			return false;
-		}
-	}
-
-	private void deliverAll() {
-		this.thread = Thread.currentThread();
-		boolean ended = false;
-		try {
-			while (!ended) {
-				GossipEvent event = this.queue.poll();
-				if (event != null) {
-					this.awaitListeners.run();
-					DeliveredEvent.deliver(event, this::deliver);
-					continue;
-				}
-				synchronized (this.monitor) {
-					if (this.queue.size() == 0) {
-						deliveryEnded();
-						ended = true;
-					}
-				}
-			}
-		}
-		finally {
-			// The remaining events are delivered with the next one
-			if (!ended) {
-				deliveryEnded();
-			}
-		}
-	}
-
-	private void deliveryEnded() {
-		synchronized (this.monitor) {
-			this.delivering = false;
-			this.monitor.notifyAll();
 		}
 	}
 

@@ -8,16 +8,17 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.macula.gossip.EventStatistics;
 import io.macula.gossip.GossipEvent;
-import io.macula.gossip.concurrent.RetryingExecutor;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import io.macula.gossip.support.ListenerWatch;
+import io.macula.gossip.transport.Transport;
 import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationEvent;
 
@@ -35,9 +36,9 @@ public final class EventDispatchers {
 
 	private final ThreadPoolExecutor applicationThread;
 
-	private final ThreadPoolExecutor featureThreads;
+	private final ThreadPoolExecutor featureThread;
 
-	private final Executor featureExecutor;
+	private final Transport transport;
 
 	private final EventDispatcher application;
 
@@ -50,22 +51,31 @@ public final class EventDispatchers {
 	public EventDispatchers(GossipSettings settings, Log logger, RateLimitedLog warnings) {
 		this.logger = logger;
 		this.warnings = warnings;
-		this.applicationThread = settings.threads()
-			.pool("gossip-" + settings.cluster() + "-events", 1, Integer.MAX_VALUE);
-		this.featureThreads = settings.threads().elastic("gossip-" + settings.cluster() + "-features");
-		this.featureExecutor = settings.transport().tracked(this.featureThreads);
-		this.application = new EventDispatcher(settings.transport().tracked(this.applicationThread),
-				MAX_QUEUED_DISCOVERIES, settings.callbacks().listeners(), settings.callbacks().readinessListeners(),
-				logger, warnings, settings.callbacks().awaitListeners());
+		this.transport = settings.transport();
+		this.applicationThread = settings.threads().single("gossip-" + settings.cluster() + "-events");
+		this.featureThread = settings.threads().single("gossip-" + settings.cluster() + "-features");
+		this.application = new EventDispatcher(this.transport.tracked(this.applicationThread), MAX_QUEUED_DISCOVERIES,
+				settings.callbacks().listeners(), settings.callbacks().readinessListeners(), logger, warnings,
+				settings.callbacks().awaitListeners());
 		this.watches.add(this.application.watch());
 	}
 
 	/**
+	 * Start the threads, because the node is starting.
+	 */
+	public void keepThreads() {
+		OwnedThreads.keep(this.applicationThread);
+		OwnedThreads.keep(this.featureThread);
+	}
+
+	/**
 	 * Deliver the events to a feature.
+	 * @param thread the feature's own, or {@code null} for the one that features share
 	 * @return removes the feature
 	 */
-	public Runnable addFeature(Consumer<ApplicationEvent> feature) {
-		EventDispatcher dispatcher = new EventDispatcher(this.featureExecutor, 0,
+	public Runnable addFeature(Consumer<ApplicationEvent> feature, @Nullable Executor thread) {
+		EventDispatcher dispatcher = new EventDispatcher(
+				this.transport.tracked((thread != null) ? thread : this.featureThread), 0,
 				List.of(() -> List.of(feature::accept)), List.of(() -> List.of(feature::accept)), this.logger,
 				this.warnings, () -> {
 				});
@@ -82,22 +92,15 @@ public final class EventDispatchers {
 
 	public void dispatch(GossipEvent event) {
 		if (event.getKind() != GossipEvent.Kind.DISCOVERED) {
-			for (EventDispatcher feature : this.features) {
-				feature.enqueue(event);
-				feature.resume();
-			}
+			this.features.forEach((feature) -> feature.dispatch(event));
 		}
 		this.application.dispatch(event);
 	}
 
 	/**
-	 * Resume the work that found no thread, and report blocked listeners. Called with
-	 * each poll of the network.
+	 * Report blocked listeners. Called with each poll of the network.
 	 */
 	public void check() {
-		this.features.forEach(EventDispatcher::resume);
-		this.application.resume();
-		RetryingExecutor.retryAll();
 		for (ListenerWatch watch : this.watches.toArray(ListenerWatch[]::new)) {
 			watch.check(System.nanoTime());
 		}
@@ -114,11 +117,12 @@ public final class EventDispatchers {
 	}
 
 	/**
-	 * End the idle threads. Events behind a blocked listener are still delivered.
+	 * End the threads once they are idle. Events behind a blocked listener are still
+	 * delivered.
 	 */
 	public void releaseThreads() {
-		this.applicationThread.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
-		this.featureThreads.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
+		OwnedThreads.release(this.applicationThread);
+		OwnedThreads.release(this.featureThread);
 	}
 
 }

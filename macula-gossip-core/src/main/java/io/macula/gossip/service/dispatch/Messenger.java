@@ -144,17 +144,6 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 				() -> (CompletableFuture<@Nullable T>) callUnobserved(node, process, request, type, timeout, true));
 	}
 
-	@Override
-	public void runCallback(Runnable callback) {
-		LinkLayer links = this.links;
-		if (links != null) {
-			links.runCallback(callback);
-		}
-		else {
-			callback.run();
-		}
-	}
-
 	private CompletableFuture<@Nullable Object> callUnobserved(NodeName node, String process, @Nullable Object request,
 			Type type, Duration timeout, boolean own) {
 		LinkLayer links = this.links;

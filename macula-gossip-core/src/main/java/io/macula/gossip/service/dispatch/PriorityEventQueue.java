@@ -10,6 +10,7 @@ import java.util.Set;
 
 import io.macula.gossip.GossipEvent;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.SerialQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The events of one node keep their order regardless of priority. Thread-safe.
  */
-final class PriorityEventQueue {
+final class PriorityEventQueue implements SerialQueue.Backlog<GossipEvent> {
 
 	private final int maxDiscovered;
 
@@ -61,7 +62,8 @@ final class PriorityEventQueue {
 	 * Add an event.
 	 * @return {@code false} if it is a discovery for which there was no room
 	 */
-	synchronized boolean add(GossipEvent event) {
+	@Override
+	public synchronized boolean offer(GossipEvent event) {
 		NodeName node = event.getNode().name();
 		switch (event.getKind()) {
 			case DISCOVERED -> {
@@ -103,7 +105,8 @@ final class PriorityEventQueue {
 	 * Take the next event to be delivered.
 	 * @return the event, or {@code null} if there is none
 	 */
-	synchronized @Nullable GossipEvent poll() {
+	@Override
+	public synchronized @Nullable GossipEvent poll() {
 		if (this.highPriority.isEmpty() && !this.deferred.isEmpty()) {
 			promote(this.deferred.keySet().iterator().next());
 		}
@@ -118,7 +121,8 @@ final class PriorityEventQueue {
 		return next;
 	}
 
-	synchronized int size() {
+	@Override
+	public synchronized int size() {
 		return this.highPriority.size() + this.discovered + this.metadata;
 	}
 

@@ -28,9 +28,7 @@ final class ChallengeRetries {
 
 	/**
 	 * The retries of each host, with the next host to serve first. The map is
-	 * access-ordered so that moving a host to the back allocates nothing; running out of
-	 * memory there would lose its retries. As a side effect, adding or removing a retry
-	 * also moves its host to the back.
+	 * access-ordered, so adding or removing a retry also moves its host to the back.
 	 */
 	private final Map<InetAddress, Deque<Retry>> hosts = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -93,11 +91,8 @@ final class ChallengeRetries {
 		}
 		InetAddress host = this.hosts.keySet().iterator().next();
 		Deque<Retry> retries = Objects.requireNonNull(this.hosts.get(host));
-		Retry retry = retries.poll();
-		// The queue is empty if add() ran out of memory
-		if (retry != null) {
-			this.size--;
-		}
+		Retry retry = retries.remove();
+		this.size--;
 		if (retries.isEmpty()) {
 			this.hosts.remove(host);
 		}

@@ -154,6 +154,9 @@ public final class DistributionLinks implements Links {
 	@Override
 	public void open() {
 		this.state.prepare();
+		if (this.challenges != null) {
+			this.challenges.start();
+		}
 		try {
 			this.node.start();
 			this.erlangNodes.review();

@@ -4,11 +4,9 @@ import java.net.InetAddress;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Predicate;
 
-import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.distribution.epmd.EpmdClient;
 import io.macula.gossip.distribution.epmd.EpmdException;
 import io.macula.gossip.distribution.epmd.EpmdSettings;
@@ -27,8 +25,6 @@ final class EpmdListings {
 
 	private final ThreadPoolExecutor threads;
 
-	private final Executor executor;
-
 	private final Runnable changed;
 
 	private final Map<InetAddress, Set<String>> names = new ConcurrentHashMap<>();
@@ -37,10 +33,8 @@ final class EpmdListings {
 
 	EpmdListings(GossipSettings settings, Runnable changed) {
 		this.settings = EpmdSettings.of(settings.links().getEpmdPort(), false, ListeningScope.everywhere());
-		this.threads = settings.threads()
-			.pool("gossip-" + settings.cluster() + "-epmd-names", THREADS, Integer.MAX_VALUE);
+		this.threads = settings.threads().pool("gossip-" + settings.cluster() + "-epmd-names", THREADS);
 		this.threads.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
-		this.executor = new RetryingExecutor(this.threads);
 		this.changed = changed;
 	}
 
@@ -49,7 +43,13 @@ final class EpmdListings {
 	 */
 	Set<String> of(InetAddress host) {
 		if (this.fetching.add(host)) {
-			this.executor.execute(() -> fetch(host));
+			try {
+				this.threads.execute(() -> fetch(host));
+			}
+			catch (OutOfMemoryError ex) {
+				// No thread can start, so the next round tries again
+				this.fetching.remove(host);
+			}
 		}
 		return this.names.getOrDefault(host, Set.of());
 	}

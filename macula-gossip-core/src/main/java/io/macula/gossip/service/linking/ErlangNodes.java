@@ -83,7 +83,7 @@ final class ErlangNodes {
 		this.node = node;
 		this.wasLinked = wasLinked;
 		this.logger = logger;
-		this.thread = settings.threads().pool("gossip-" + settings.cluster() + "-erlang-nodes", 1, 1);
+		this.thread = settings.threads().single("gossip-" + settings.cluster() + "-erlang-nodes");
 		this.thread.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
 		this.listings = new EpmdListings(settings, this::review);
 	}
@@ -99,7 +99,9 @@ final class ErlangNodes {
 				.stream()
 				.filter((link) -> !link.sendsMetadata())
 				.forEach((link) -> this.node.probe(link.node()));
-			this.thread.execute(this::round);
+			if (this.thread.getQueue().isEmpty()) {
+				this.thread.execute(this::round);
+			}
 		}
 	}
 

@@ -47,8 +47,8 @@ final class HostCheck {
 	HostCheck(Transport transport, OwnedThreads threads, boolean hasPeers) {
 		this.hasPeers = hasPeers;
 		this.transport = transport;
-		this.resolvers = threads.pool("gossip-resolve", THREADS, Integer.MAX_VALUE);
-		this.comparers = threads.pool("gossip-compare", 1, Integer.MAX_VALUE);
+		this.resolvers = threads.pool("gossip-resolve", THREADS);
+		this.comparers = threads.pool("gossip-compare", 1);
 		this.lookUps = new FairHostExecutor(transport.tracked(this.resolvers), THREADS, MAX_WAITING, System::nanoTime);
 		this.comparisons = new FairHostExecutor(transport.tracked(this.comparers), 1, MAX_WAITING, System::nanoTime);
 	}

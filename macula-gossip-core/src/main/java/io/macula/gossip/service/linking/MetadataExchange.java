@@ -2,7 +2,6 @@ package io.macula.gossip.service.linking;
 
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +13,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import io.macula.gossip.NodeName;
-import io.macula.gossip.concurrent.RetryingExecutor;
-import io.macula.gossip.concurrent.ThreadFaults;
+import io.macula.gossip.concurrent.Teardown;
 import io.macula.gossip.membership.PublishedMetadata;
 import org.jspecify.annotations.Nullable;
 
@@ -33,12 +31,6 @@ final class MetadataExchange {
 	 */
 	private final Map<NodeName, @Nullable PublishedMetadata> pending = new LinkedHashMap<>();
 
-	/**
-	 * The nodes that the thread is currently sending to. Kept in a field so that the
-	 * thread can resume after running out of memory.
-	 */
-	private final Map<NodeName, @Nullable PublishedMetadata> inProgress = new LinkedHashMap<>();
-
 	private final PublishedMetadata nameOnly;
 
 	private final Supplier<Map<String, String>> metadata;
@@ -47,11 +39,9 @@ final class MetadataExchange {
 
 	private final Consumer<Throwable> failed;
 
-	private final Runnable sendTask = this::sendPending;
-
 	private final ExecutorService thread;
 
-	private final RetryingExecutor executor;
+	private final Executor executor;
 
 	/** Guarded by {@link #pending}. */
 	private boolean preparing;
@@ -76,13 +66,13 @@ final class MetadataExchange {
 		this.send = send;
 		this.failed = failed;
 		this.thread = thread;
-		this.executor = new RetryingExecutor(tracking.apply(this.thread));
+		this.executor = tracking.apply(thread);
 		this.nameOnly = new PublishedMetadata(application, Map.of());
 	}
 
 	/**
-	 * Read the metadata in the background, ahead of the first link. Returns immediately,
-	 * and calls before that read begins share it.
+	 * Read the metadata in the background, ahead of the first link. The first call starts
+	 * the thread. Returns immediately, and calls before that read begins share it.
 	 */
 	void prepare() {
 		synchronized (this.pending) {
@@ -139,20 +129,7 @@ final class MetadataExchange {
 				}
 			});
 			if (first) {
-				boolean started = false;
-				try {
-					// If this task were lost, no later one would be submitted
-					this.executor.execute(() -> ThreadFaults.runUntilDone(this.sendTask));
-					started = true;
-				}
-				finally {
-					if (!started) {
-						this.pending.clear();
-					}
-				}
-			}
-			else {
-				this.executor.retry();
+				this.executor.execute(this::sendPending);
 			}
 		}
 	}
@@ -199,25 +176,21 @@ final class MetadataExchange {
 	}
 
 	private void sendPending() {
-		if (this.closed) {
-			return;
-		}
+		Map<NodeName, @Nullable PublishedMetadata> nodes;
 		synchronized (this.pending) {
-			this.inProgress.putAll(this.pending);
+			nodes = new LinkedHashMap<>(this.pending);
 			this.pending.clear();
 		}
-		if (this.inProgress.isEmpty()) {
+		if (nodes.isEmpty()) {
 			return;
 		}
 		PublishedMetadata latest = readMetadata();
-		Iterator<Map.Entry<NodeName, @Nullable PublishedMetadata>> nodes = this.inProgress.entrySet().iterator();
-		while (nodes.hasNext()) {
-			Map.Entry<NodeName, @Nullable PublishedMetadata> node = nodes.next();
-			nodes.remove();
-			if (!latest.equals(node.getValue())) {
-				this.send.accept(node.getKey(), latest);
-			}
-		}
+		nodes.values().removeIf(latest::equals);
+		// A failure for one node must not keep the metadata from the others
+		Teardown.run(nodes.keySet()
+			.stream()
+			.<Runnable>map((node) -> () -> this.send.accept(node, latest))
+			.toArray(Runnable[]::new));
 	}
 
 }

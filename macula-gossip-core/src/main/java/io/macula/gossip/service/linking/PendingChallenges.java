@@ -19,6 +19,7 @@ import java.util.function.LongSupplier;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.announcement.Decoded;
+import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.multicast.AnnouncementChannel;
 import io.macula.gossip.net.HostQuota;
@@ -118,6 +119,10 @@ final class PendingChallenges {
 		this.warnings = warnings;
 		this.clock = clock;
 		this.sender = new ChallengeSender(channel, port, clock);
+	}
+
+	void start() {
+		OwnedThreads.keep(this.timer);
 	}
 
 	/**

@@ -18,6 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.net.QuietClose;
 import io.macula.gossip.net.Sockets;
@@ -94,8 +95,14 @@ final class RefusalCheck {
 		CompletableFuture<Boolean> refused = new CompletableFuture<>();
 		this.checks.add(refused);
 		refused.whenComplete((result, failure) -> this.checks.remove(refused));
-		this.threads.start(this.threadName,
-				() -> check(new InetSocketAddress(known.address(), known.port()), deadline, refused));
+		try {
+			this.threads.start(this.threadName,
+					() -> check(new InetSocketAddress(known.address(), known.port()), deadline, refused));
+		}
+		catch (OutOfMemoryError ex) {
+			// No thread can start, so the caller waits for its timeout
+			ThreadFaults.recordFailure(ex);
+		}
 		return refused;
 	}
 

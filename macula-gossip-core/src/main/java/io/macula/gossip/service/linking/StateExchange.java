@@ -57,8 +57,8 @@ final class StateExchange {
 		this.node = node;
 		this.local = local;
 		this.metadataExchange = new MetadataExchange(
-				settings.threads().pool("gossip-" + settings.cluster() + "-metadata", 1, Integer.MAX_VALUE),
-				settings.applicationName(), local::metadata, this::sendMetadata,
+				settings.threads().single("gossip-" + settings.cluster() + "-metadata"), settings.applicationName(),
+				local::metadata, this::sendMetadata,
 				(failure) -> reporting.warnings()
 					.defer("Failed to read local metadata; sending the previous values", failure),
 				settings.transport()::tracked);

@@ -19,8 +19,6 @@ final class ReceivingThread implements Runnable {
 
 	private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(500);
 
-	private static final long PAUSE_AFTER_FAILURE_NANOS = PAUSE_AFTER_FAILURE.toNanos();
-
 	private final ByteBuffer buffer = ByteBuffer.allocate(AnnouncementFormat.MAX_BYTES);
 
 	private final AnnouncementChannel channel;
@@ -86,8 +84,7 @@ final class ReceivingThread implements Runnable {
 			}
 			catch (IOException | RuntimeException | Error ex) {
 				reportFailure(ex);
-				// Does not allocate, because the failure may be a lack of memory
-				LockSupport.parkNanos(PAUSE_AFTER_FAILURE_NANOS);
+				LockSupport.parkNanos(PAUSE_AFTER_FAILURE.toNanos());
 			}
 		}
 	}
@@ -98,8 +95,7 @@ final class ReceivingThread implements Runnable {
 			this.receiver.receiveFailed(failure);
 		}
 		catch (RuntimeException | Error ex) {
-			// Reporting can also fail when out of memory, and this thread must keep
-			// running
+			// The same fault may break logging, and this thread must keep running
 		}
 	}
 

@@ -111,7 +111,7 @@ public final class RunningService {
 		this.local = local;
 		this.lookUps = settings.threads()
 			.pool("gossip-" + settings.cluster() + "-peers",
-					LOOK_UP_THREADS + settings.callbacks().peerSources().size(), Integer.MAX_VALUE);
+					LOOK_UP_THREADS + settings.callbacks().peerSources().size());
 		this.networkMonitor = new NetworkMonitor(settings.interval(), this::pollNetworkWatched, reporting.logger(),
 				"gossip-" + settings.cluster() + "-network");
 		this.peers = new Peers(settings.callbacks().peerSources(), settings.group().getPort(),

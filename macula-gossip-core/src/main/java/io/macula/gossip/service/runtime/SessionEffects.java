@@ -9,7 +9,6 @@ import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeMetadataEvent;
 import io.macula.gossip.NodeUpEvent;
-import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.distribution.ConnectFailure;
 import io.macula.gossip.distribution.DistributionListener;
 import io.macula.gossip.membership.Member;
@@ -41,7 +40,6 @@ final class SessionEffects implements GossipLoop.Owner {
 
 	@Override
 	public void ticked(long now) {
-		RetryingExecutor.retryAll();
 		this.state.warnIfLoopIsBlocked(now);
 		this.state.diagnosis().ticked(now);
 		// The join window must be checked on each tick

@@ -59,20 +59,11 @@ class CallbackExecutorTests {
 		this.threads.start();
 		this.exhausted.set(true);
 		CountDownLatch release = new CountDownLatch(1);
-		this.threads.runOwn(() -> this.threads.runCallback(() -> await(release)));
+		this.threads.run(() -> await(release), () -> await(release));
 		CompletableFuture<Thread> ran = new CompletableFuture<>();
 		this.threads.runOwn(() -> ran.complete(Thread.currentThread()));
 		assertThat(ran.get(10, TimeUnit.SECONDS)).isNotSameAs(Thread.currentThread());
 		release.countDown();
-		this.threads.close();
-	}
-
-	@Test
-	void callbackOnAnOrdinaryThreadShouldLeaveTheReserveFree() throws Exception {
-		this.threads.start();
-		CompletableFuture<Thread> ran = new CompletableFuture<>();
-		this.threads.runCallback(() -> ran.complete(Thread.currentThread()));
-		assertThat(ran).isCompletedWithValue(Thread.currentThread());
 		this.threads.close();
 	}
 

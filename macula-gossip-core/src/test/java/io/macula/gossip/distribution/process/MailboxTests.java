@@ -4,17 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.OwnedThreads;
-import io.macula.gossip.distribution.Message;
-import io.macula.gossip.distribution.MessageHandler;
 import io.macula.gossip.distribution.link.ListenerThread;
 import io.macula.gossip.distribution.node.LinkEvents;
-import io.macula.gossip.etf.Term;
 import org.awaitility.Awaitility;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -116,31 +111,6 @@ class MailboxTests {
 		assertThat(this.delivered).isEqualTo(2);
 		post(mailbox, 1);
 		assertThat(this.tasks).hasSize(1);
-	}
-
-	@Test
-	void messageDeliveryShouldBeRetriedAfterAnOutOfMemoryError() {
-		AtomicInteger attempts = new AtomicInteger();
-		Mailbox mailbox = new Mailbox("slow", 1, new MessageHandler() {
-
-			@Override
-			public @Nullable Term handle(Message message) {
-				return null;
-			}
-
-			@Override
-			public void runBatch(Runnable messages) {
-				if (attempts.incrementAndGet() == 1) {
-					throw new OutOfMemoryError("for the test");
-				}
-				messages.run();
-			}
-
-		}, this.tasks::add, CAPACITY, this.drops);
-		post(mailbox, 2);
-		this.tasks.remove(0).run();
-		assertThat(this.delivered).isEqualTo(2);
-		assertThat(attempts).hasValue(2);
 	}
 
 	@Test

@@ -99,7 +99,7 @@ class EventDispatcherTests {
 
 	@Test
 	void whenDeliveryThreadFailsToStartShouldKeepEventsQueuedUntilAThreadStarts() {
-		AtomicInteger broken = new AtomicInteger(2);
+		AtomicInteger broken = new AtomicInteger(1);
 		EventDispatcher dispatcher = new EventDispatcher((task) -> {
 			if (broken.getAndDecrement() > 0) {
 				throw new OutOfMemoryError("unable to create native thread");
@@ -109,12 +109,7 @@ class EventDispatcherTests {
 				new RateLimitedLog(this.logger, System::nanoTime), () -> {
 				});
 		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(() -> dispatcher.dispatch(TestEvents.up("a@h")));
-		dispatcher.resume();
 		assertThat(this.delivered).isEmpty();
-		dispatcher.resume();
-		assertThat(this.delivered)
-			.as("resume() delivers the queued event without waiting for a new event to be dispatched")
-			.containsExactly("a@h");
 		dispatcher.dispatch(TestEvents.up("b@h"));
 		assertThat(this.delivered).containsExactly("a@h", "b@h");
 		assertThat(dispatcher.statistics().waiting()).isZero();
@@ -199,7 +194,7 @@ class EventDispatcherTests {
 	}
 
 	private EventDispatcher dispatcher(int capacity, List<Consumer<GossipEvent>> listeners) {
-		return new EventDispatcher(new OwnedThreads(Thread::new).pool("test-events", 1, Integer.MAX_VALUE), capacity,
+		return new EventDispatcher(new OwnedThreads(Thread::new).pool("test-events", 1), capacity,
 				List.of(() -> listeners), List.of(), this.logger, this.warnings, () -> {
 				});
 	}

@@ -24,9 +24,9 @@ class PriorityEventQueueTests {
 			up("waiting" + i + "@h");
 		}
 		for (int i = 0; i < 1000; i++) {
-			this.queue.add(TestEvents.discovered("forged" + i + "@h"));
+			this.queue.offer(TestEvents.discovered("forged" + i + "@h"));
 			up("forged" + i + "@h");
-			this.queue.add(TestEvents.metadata("forged" + i + "@h"));
+			this.queue.offer(TestEvents.metadata("forged" + i + "@h"));
 			down("forged" + i + "@h");
 		}
 		assertThat(this.queue.size()).isEqualTo(10);
@@ -47,11 +47,11 @@ class PriorityEventQueueTests {
 	}
 
 	private void up(String node) {
-		this.queue.add(TestEvents.up(node));
+		this.queue.offer(TestEvents.up(node));
 	}
 
 	private void down(String node) {
-		this.queue.add(TestEvents.down(node));
+		this.queue.offer(TestEvents.down(node));
 	}
 
 	private String next() {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.macula.gossip.concurrent.OwnedThreads;
-import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.distribution.epmd.EmbeddedEpmd;
 import io.macula.gossip.distribution.epmd.EpmdSettings;
 import io.macula.gossip.fixture.TestSettings;
@@ -41,7 +40,7 @@ class EpmdListingsTests {
 			shortage.begin();
 			assertThatNoException().isThrownBy(() -> listings.of(host));
 			shortage.end();
-			RetryingExecutor.retryAll();
+			listings.of(host);
 			Awaitility.await().untilTrue(fetched);
 		}
 		finally {

@@ -38,8 +38,8 @@ class MetadataExchangeTests {
 	private Supplier<Map<String, String>> metadata = () -> Map.of("load", "1");
 
 	private final MetadataExchange exchange = new MetadataExchange(
-			new OwnedThreads(Thread::new).pool("introductions", 1, Integer.MAX_VALUE), "orders",
-			() -> this.metadata.get(), this::recordSend, this.failures::add, (executor) -> this.tasks::add);
+			new OwnedThreads(Thread::new).pool("introductions", 1), "orders", () -> this.metadata.get(),
+			this::recordSend, this.failures::add, (executor) -> this.tasks::add);
 
 	@AfterEach
 	void close() {

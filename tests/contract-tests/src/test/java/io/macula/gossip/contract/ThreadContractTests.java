@@ -18,6 +18,7 @@ import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventEnvelope;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.TestTransactions;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.Authentication;
@@ -39,8 +41,9 @@ import org.springframework.security.core.context.SecurityContextImpl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the starter's threads inherit no context from the thread that starts them.
- * This covers the security context and the context class loader.
+ * Tests that the starter's threads inherit neither the security context nor the context
+ * class loader from the thread that starts them, and that they last just as long as their
+ * features.
  */
 class ThreadContractTests {
 
@@ -68,6 +71,52 @@ class ThreadContractTests {
 	@Requires(VirtualThreads.class)
 	void virtualThreadsShouldNotInheritSecurityContextOrClassLoader() {
 		assertInheritsNothing(true);
+	}
+
+	@Test
+	void applicationShouldHaveThreadsOnlyForItsFeatures() {
+		Set<Thread> before = Thread.getAllStackTraces().keySet();
+		try (Cluster cluster = Cluster.onLoopback()) {
+			cluster.start(Plain.class);
+			cluster.start(Plain.class);
+			assertThat(threadsSince(before))
+				.noneMatch((name) -> name.matches(".*-(broadcast|cache|leader|phoenix|rpc)-.*"));
+			cluster.start(Publishing.class);
+			assertThat(threadsSince(before)).contains("gossip-broadcast-events-timer-1",
+					"gossip-broadcast-events-callback");
+		}
+	}
+
+	/**
+	 * Spring stops and starts the lifecycle beans around a checkpoint.
+	 */
+	@Test
+	void featuresShouldWorkAfterAStopAndStartAndLeaveNoThreadWhenClosed() {
+		Set<Thread> before = Thread.getAllStackTraces().keySet();
+		try (Cluster cluster = Cluster.onLoopback()) {
+			ApplicationContext other = cluster.startCandidate(Observers.class, (beans) -> {
+			});
+			ConfigurableApplicationContext restarted = cluster.startCandidate(Observers.class, (beans) -> {
+			});
+			restarted.stop();
+			restarted.start();
+			cluster.awaitLinks();
+			seen.clear();
+			other.getBean(ClusterEventPublisher.class).publish(new Saved("later"));
+			other.getBean(Leadership.class).yield();
+			Awaitility.await().untilAsserted(() -> assertThat(seen).containsKeys("remote later", "granted"));
+		}
+		Awaitility.await().untilAsserted(() -> assertThat(threadsSince(before)).isEmpty());
+	}
+
+	private static List<String> threadsSince(Set<Thread> before) {
+		return Thread.getAllStackTraces()
+			.keySet()
+			.stream()
+			.filter((thread) -> !before.contains(thread))
+			.map(Thread::getName)
+			.filter((name) -> name.startsWith("gossip-"))
+			.toList();
 	}
 
 	private void assertInheritsNothing(boolean virtual) {
@@ -147,6 +196,19 @@ class ThreadContractTests {
 		seen.computeIfAbsent(code, (key) -> ConcurrentHashMap.newKeySet())
 			.add(((user != null) ? user.getName() : "nobody") + ", "
 					+ Thread.currentThread().getContextClassLoader().getName());
+	}
+
+	@EnableAutoConfiguration
+	public static class Plain {
+
+	}
+
+	@EnableAutoConfiguration
+	public static class Publishing {
+
+		Publishing(ClusterEventPublisher events) {
+		}
+
 	}
 
 	@ClusterEvent("saved")

@@ -18,8 +18,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Starts instances that can run out of threads. Work for which no thread can start is
- * kept, and runs once and in order when one can. The log says so once.
+ * Starts instances that can run out of threads. A feature's own threads stay, so its work
+ * continues during the shortage. Other work for which no thread can start is kept, and
+ * runs once and in order when one can. The log says so once.
  */
 @ExtendWith(OutputCaptureExtension.class)
 abstract class AbstractShortageContract {
@@ -57,7 +58,15 @@ abstract class AbstractShortageContract {
 	}
 
 	static void assertLoggedOnce(CapturedOutput output) {
-		assertThat(Warnings.in(output)).filteredOn((line) -> line.contains("Failed to start a thread")).hasSize(1);
+		assertThat(shortageWarnings(output)).hasSize(1);
+	}
+
+	static void assertNothingWaited(CapturedOutput output) {
+		assertThat(shortageWarnings(output)).isEmpty();
+	}
+
+	private static List<String> shortageWarnings(CapturedOutput output) {
+		return Warnings.in(output).stream().filter((line) -> line.contains("Failed to start a thread")).toList();
 	}
 
 }

@@ -19,7 +19,6 @@ import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -46,15 +45,13 @@ class DeliveryShortageContractTests extends AbstractShortageContract {
 		ApplicationContext receiver = limited(this::start);
 		Cache cache = receiver.getBean(CacheManager.class).getCache("prices");
 		cache.putIfAbsent("book", "old");
-		this.shortage.beginWithout("gossip-broadcast");
+		this.shortage.begin();
 		publish(sender, "first");
 		publish(sender, "second");
 		sender.getBean(ClusterCaches.class).evict("prices", "book");
-		this.shortage.awaitFailure("broadcast-cache");
-		endAfterFailureOf("broadcast-events");
 		assertCalls(received(receiver), "first", "second");
 		Awaitility.await().atMost(RECOVERY).until(() -> cache.get("book") == null);
-		assertLoggedOnce(output);
+		assertNothingWaited(output);
 	}
 
 	@Test
@@ -63,9 +60,8 @@ class DeliveryShortageContractTests extends AbstractShortageContract {
 		this.shortage.begin();
 		TestTransactions
 			.commit(() -> alone.getBean(ClusterEventPublisher.class).publishAfterCommit(new Changed("own")));
-		endAfterFailureOf("broadcast-events");
 		assertCalls(received(alone), "own");
-		assertLoggedOnce(output);
+		assertNothingWaited(output);
 	}
 
 	@Test
@@ -73,25 +69,33 @@ class DeliveryShortageContractTests extends AbstractShortageContract {
 		ApplicationContext joining = startJoining();
 		this.shortage.begin();
 		CompletableFuture<PublishResult> result = publish(joining, "early");
-		endAfterFailureOf("events-timer");
 		assertThat(result).succeedsWithin(RECOVERY);
 	}
 
 	/**
-	 * The channel's timer finds that joining has ended. A node with links has a reserve
-	 * thread for the callback.
+	 * The channel's timer finds that joining has ended.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "distribution, true", "heartbeat, false" })
-	void callbackOfAJoiningNodesEventShouldNotRunOnTheTimer(String mode, boolean reserve) {
+	@ValueSource(strings = { "distribution", "heartbeat" })
+	void callbackOfAJoiningNodesEventShouldNotRunOnTheTimer(String mode) {
 		ApplicationContext joining = startJoining("macula.gossip.connection-mode=" + mode);
 		CompletableFuture<String> thread = threadOfCallback(publish(joining, "early"));
 		this.shortage.begin();
-		this.shortage.awaitFailure("events-callback");
-		if (!reserve) {
-			this.shortage.end();
-		}
 		assertThat(thread).succeedsWithin(RECOVERY, InstanceOfAssertFactories.STRING).doesNotContain("timer");
+	}
+
+	/**
+	 * Nothing shows at start-up that this application publishes.
+	 */
+	@Test
+	void firstEventOfAPublisherThatIsLookedUpShouldOutlastTheShortage() {
+		ApplicationContext receiver = start();
+		ApplicationContext sender = limited(() -> this.cluster.start(WithoutListeners.class));
+		this.shortage.begin();
+		List<CompletableFuture<PublishResult>> results = List.of(publish(sender, "first"), publish(sender, "second"));
+		assertCalls(received(receiver), "first", "second");
+		endAfterFailureOf("events-callback");
+		assertThat(results).allSatisfy((result) -> assertThat(result).succeedsWithin(RECOVERY));
 	}
 
 	@ParameterizedTest
@@ -145,11 +149,10 @@ class DeliveryShortageContractTests extends AbstractShortageContract {
 		GossipClusterService changing = Cluster.service(limited(this::start));
 		Callable<Boolean> ready = () -> other.getNode(changing.getNodeName()).orElseThrow().isReady();
 		Awaitility.await().until(ready);
-		this.shortage.beginWithout("-metadata");
+		this.shortage.begin();
 		assertThatNoException().isThrownBy(() -> changing.setReady(false));
-		endAfterFailureOf("-metadata");
 		Awaitility.await().atMost(RECOVERY).until(() -> !ready.call());
-		assertLoggedOnce(output);
+		assertNothingWaited(output);
 	}
 
 	private ConfigurableApplicationContext start(String... properties) {
@@ -168,6 +171,11 @@ class DeliveryShortageContractTests extends AbstractShortageContract {
 
 	@ClusterEvent("changed")
 	record Changed(String item) {
+	}
+
+	@EnableAutoConfiguration
+	static class WithoutListeners {
+
 	}
 
 	@EnableAutoConfiguration

@@ -51,62 +51,60 @@ import static org.mockito.Mockito.mock;
  */
 class LeaderShortageContractTests extends AbstractShortageContract {
 
-	private static final String EVENTS = "leader-events";
-
 	@Test
 	void whenTheLeaderYieldsShouldStopConsuming(CapturedOutput output) {
 		ApplicationContext first = limited(() -> start(Consuming.class));
 		ApplicationContext second = start(Consuming.class);
 		assertCalls(calls(first), "granted");
 		Candidates.awaitQueued(second.getBean(Leadership.class));
-		this.shortage.beginWithout(EVENTS);
+		this.shortage.begin();
 		first.getBean(Leadership.class).yield();
-		endAfterFailureOf(EVENTS);
 		assertCalls(calls(first), "granted", "revoked");
 		assertCalls(calls(second), "granted");
-		assertLoggedOnce(output);
+		assertNothingWaited(output);
 	}
 
 	@Test
 	void whenAStandaloneInstanceYieldsShouldLeadAgain(CapturedOutput output) {
 		ApplicationContext alone = limited(() -> start(Consuming.class, "macula.gossip.standalone=true"));
-		this.shortage.beginWithout(EVENTS);
+		this.shortage.begin();
 		alone.getBean(Leadership.class).yield();
-		endAfterFailureOf(EVENTS);
 		assertCalls(calls(alone), "granted", "revoked", "granted");
-		assertLoggedOnce(output);
+		assertNothingWaited(output);
 	}
 
 	@Test
 	void whenTheNodeIsStoppedShouldStopConsuming() {
 		ApplicationContext leader = limited(() -> start(Consuming.class));
 		assertCalls(calls(leader), "granted");
-		this.shortage.beginWithout(EVENTS);
+		this.shortage.begin();
 		Cluster.service(leader).stop();
-		endAfterFailureOf(EVENTS);
 		assertCalls(calls(leader), "granted", "revoked");
 	}
 
 	@Test
 	void successorShouldRunItsStartUpTasks(CapturedOutput output) {
 		ApplicationContext successor = takeOver(StartUpTasks.class, (beans) -> {
-		}, "leader-start-up");
+		}, "none");
 		assertCalls(calls(successor), "first", "second");
-		assertLoggedOnce(output);
+		assertNothingWaited(output);
 	}
 
 	@Test
-	void successorShouldLearnThatItsPredecessorIsDown() {
+	void successorShouldLearnThatItsPredecessorIsDown(CapturedOutput output) {
 		ApplicationContext successor = takeOver(Releasing.class, (beans) -> {
 		}, "leader-listeners");
+		endAfterFailureOf("leader-listeners");
 		assertCalls(calls(successor), "down");
+		assertLoggedOnce(output);
 	}
 
 	@ParameterizedTest
 	@EnumSource
 	void successorShouldCatchUpOnAScheduledTask(Scheduler scheduler) {
 		ApplicationContext successor = takeOver(OneTimeTask.class, (beans) -> scheduler.register(beans, this.shortage),
-				"application", (scheduler == Scheduler.GROWING_POOL) ? EVENTS : "application");
+				(scheduler == Scheduler.GROWING_POOL) ? "none" : "application");
+		endAfterFailureOf("application");
 		assertCalls(calls(successor), "run");
 	}
 
@@ -142,26 +140,24 @@ class LeaderShortageContractTests extends AbstractShortageContract {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void whenThreadsReturnDuringAStopShouldStopConsuming(boolean standalone) {
+	void stopShouldStopConsuming(boolean standalone) {
 		ConfigurableApplicationContext leader = limited(
 				() -> start(Consuming.class, "macula.gossip.standalone=" + standalone));
 		List<String> calls = calls(leader);
 		assertCalls(calls, "granted");
-		this.shortage.beginWithout(EVENTS);
+		this.shortage.begin();
 		CompletableFuture<Void> closed = CompletableFuture.runAsync(leader::close);
-		endAfterFailureOf("leader-stop");
 		assertThat(closed).succeedsWithin(RECOVERY);
 		assertThat(calls).containsExactly("granted", "revoked");
 	}
 
 	@Test
-	void whenTheShortageOutlastsAStopShouldKeepSpringsTimeoutAndReportTheEvent(CapturedOutput output) {
-		ConfigurableApplicationContext leader = limited(
-				() -> start(Consuming.class, "spring.lifecycle.timeout-per-shutdown-phase=1s"));
-		assertCalls(calls(leader), "granted");
-		this.shortage.beginWithout(EVENTS);
+	void whenAListenerBlocksInAStopShouldKeepSpringsTimeoutAndReportIt(CapturedOutput output) {
+		ConfigurableApplicationContext leader = limited(() -> this.cluster.startCandidate(SlowListener.class,
+				(beans) -> beans.registerBean(ThreadShortage.class, () -> this.shortage),
+				"spring.lifecycle.timeout-per-shutdown-phase=1s"));
 		assertThat(CompletableFuture.runAsync(leader::close)).succeedsWithin(RECOVERY);
-		assertThat(output).containsOnlyOnce("Dropped a leadership event at shutdown");
+		assertThat(output).containsOnlyOnce("Stopping although a listener of LeadershipRevokedEvent");
 	}
 
 	@ParameterizedTest
@@ -172,22 +168,18 @@ class LeaderShortageContractTests extends AbstractShortageContract {
 				"macula.gossip.standalone=" + standalone));
 		SlowListener listener = leader.getBean(SlowListener.class);
 		CompletableFuture<Void> closed = CompletableFuture.runAsync(leader::close);
-		this.shortage.awaitFailure("leader-stop");
+		Awaitility.await().until(() -> listener.released.getNumberOfDependents() > 0);
 		Awaitility.await().atMost(RECOVERY).during(Duration.ofMillis(500)).until(Cluster.service(leader)::isRunning);
 		listener.released.complete(null);
 		assertThat(closed).succeedsWithin(RECOVERY);
 		assertThat(output).doesNotContain("Failed to stop bean", "Stopping although");
 	}
 
-	private ApplicationContext takeOver(Class<?> source, Consumer<GenericApplicationContext> beans, String thread) {
-		return takeOver(source, beans, thread, thread);
-	}
-
 	/**
 	 * Let a follower come to lead during a shortage, after its predecessor has left.
+	 * @param idle a part of the name of the threads that must have ended before
 	 */
-	private ApplicationContext takeOver(Class<?> source, Consumer<GenericApplicationContext> beans, String needed,
-			String idle) {
+	private ApplicationContext takeOver(Class<?> source, Consumer<GenericApplicationContext> beans, String idle) {
 		ConfigurableApplicationContext first = start(source);
 		ApplicationContext second = limited(() -> this.cluster.startCandidate(source, beans));
 		Cluster.service(second).setReady(false);
@@ -195,7 +187,6 @@ class LeaderShortageContractTests extends AbstractShortageContract {
 		Awaitility.await().until(second.getBean(Recording.class)::hasSeenDeparture);
 		this.shortage.beginWithout(idle);
 		Cluster.service(second).setReady(true);
-		endAfterFailureOf(needed);
 		return second;
 	}
 

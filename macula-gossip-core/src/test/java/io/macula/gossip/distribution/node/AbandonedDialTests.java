@@ -1,16 +1,12 @@
 package io.macula.gossip.distribution.node;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.distribution.link.Dial;
-import io.macula.gossip.distribution.link.IncomingHandshake;
-import io.macula.gossip.distribution.link.Link;
 import io.macula.gossip.distribution.link.LinkTable;
 import io.macula.gossip.distribution.link.ListenerThread;
-import io.macula.gossip.distribution.link.SilentLink;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,11 +15,11 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that {@link LinkTable} recovers from an {@link OutOfMemoryError} that is thrown
- * while a connection attempt or a link is being cleaned up.
+ * Tests that {@link LinkTable} recovers from a connection attempt whose thread has
+ * failed.
  */
 @Timeout(30)
-class MemoryShortageTests {
+class AbandonedDialTests {
 
 	private static final NodeName PEER = NodeName.of("a@host");
 
@@ -58,23 +54,6 @@ class MemoryShortageTests {
 		this.table.fail(overdue, "late");
 		this.listener.close();
 		assertThat(this.events.isEmpty()).isTrue();
-	}
-
-	@Test
-	void linkDownNotificationShouldBeRetriedAfterAnOutOfMemoryError() throws Exception {
-		AtomicInteger attempts = new AtomicInteger();
-		Link link = SilentLink.create(PEER, () -> {
-		}, (ended, reason) -> {
-			if (attempts.incrementAndGet() < 3) {
-				throw new OutOfMemoryError("for the test");
-			}
-			this.table.remove(ended, reason);
-		});
-		this.table.claim(link, new IncomingHandshake(PEER));
-		this.table.reportUp(link);
-		link.start(new OwnedThreads(Thread::new), Runnable::run);
-		assertThat(this.events.next()).isEqualTo("up a@host hidden");
-		assertThat(this.events.next()).startsWith("down a@host: ");
 	}
 
 }
