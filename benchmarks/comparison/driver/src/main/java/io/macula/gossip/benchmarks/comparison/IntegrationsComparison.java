@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public final class IntegrationsComparison {
 
-	private static final List<String> PARTS = List.of("events", "baseline", "caches", "evictions", "leader",
+	private static final List<String> PARTS = List.of("events", "baseline", "calls", "caches", "evictions", "leader",
 			"hazelcast", "size", "mesh", "idle", "rolling", "phoenix");
 
 	private static final int NODES = 5;
@@ -43,7 +43,7 @@ public final class IntegrationsComparison {
 		List<String> parts = Stream.of(args).filter((argument) -> !argument.equals("--short")).toList();
 		if (!PARTS.containsAll(parts)) {
 			System.err.println(
-					"Usage: integrations.sh [--short] [events] [baseline] [caches] [evictions] [leader] [hazelcast] [size] [mesh] [idle] [rolling] [phoenix]");
+					"Usage: integrations.sh [--short] [events] [baseline] [calls] [caches] [evictions] [leader] [hazelcast] [size] [mesh] [idle] [rolling] [phoenix]");
 			System.exit(2);
 		}
 		if (!NetworkNamespace.here()) {
@@ -55,6 +55,7 @@ public final class IntegrationsComparison {
 			switch (part) {
 				case "events" -> comparison.events();
 				case "baseline" -> comparison.eventsBesideTheBaseline();
+				case "calls" -> comparison.calls();
 				case "evictions" -> comparison.evictions();
 				case "caches" -> comparison.caches();
 				case "leader" -> new LeaderChange(comparison.brief).measure();
@@ -70,8 +71,8 @@ public final class IntegrationsComparison {
 	}
 
 	private void events() throws IOException, InterruptedException {
-		Table table = new Table("System", "Median latency (us)", "Events/s", "Largest heap (MB)",
-				"After ten times the events (MB)");
+		Table table = new Table("System", "Median latency (us)", "After 10 s of silence (us)",
+				"First 10,000 events (ms)", "Events/s", "Largest heap (MB)", "After ten times the events (MB)");
 		for (String system : List.of("ours", "redis", "hazelcast", "ours-tls", "redis-tls")) {
 			// Redis with TLS is several times slower
 			int count = this.brief ? 2000 : (system.equals("redis-tls") ? 20_000 : 200_000);
@@ -83,7 +84,8 @@ public final class IntegrationsComparison {
 				node.require("ready");
 			}
 			NodeProcess publisher = nodes.get(0);
-			// The first run warms up the JVMs
+			double first = 10_000 * 1e3 / Double.parseDouble(publisher.ask("rate 10000"));
+			// This run warms up the JVMs
 			publisher.ask("rate " + count);
 			double heap = largestHeap(nodes);
 			double[] rates = new double[this.brief ? 1 : 9];
@@ -92,14 +94,49 @@ public final class IntegrationsComparison {
 			}
 			double laterHeap = largestHeap(nodes);
 			publisher.ask("pace " + (this.brief ? 1000 : 5000));
-			DoubleStream.Builder latencies = DoubleStream.builder();
-			for (NodeProcess receiver : nodes.subList(1, NODES)) {
-				Stream.of(receiver.ask("latencies").split(","))
-					.forEach((nanos) -> latencies.add(Long.parseLong(nanos) / 1e3));
-			}
-			table.row(system, median(latencies.build().toArray()), median(rates), heap, laterHeap);
+			double latency = medianLatency(nodes);
+			publisher.ask(this.brief ? "rare 1 1" : "rare 5 10");
+			table.row(system, latency, medianLatency(nodes), first, median(rates), heap, laterHeap);
 			stopAll();
 		}
+	}
+
+	private static double medianLatency(List<NodeProcess> nodes) throws IOException, InterruptedException {
+		DoubleStream.Builder latencies = DoubleStream.builder();
+		for (NodeProcess receiver : nodes.subList(1, nodes.size())) {
+			Stream.of(receiver.ask("latencies").split(","))
+				.forEach((nanos) -> latencies.add(Long.parseLong(nanos) / 1e3));
+		}
+		return median(latencies.build().toArray());
+	}
+
+	/**
+	 * All systems run at once and take turns. The first half of the turns warms up the
+	 * JVMs.
+	 */
+	private void calls() throws IOException, InterruptedException {
+		List<String> systems = List.of("socket", "hazelcast", "baseline", "ours");
+		List<NodeProcess> callers = new ArrayList<>();
+		for (String system : systems) {
+			List<NodeProcess> nodes = startNodes("CallNode", 2, system);
+			for (NodeProcess node : nodes) {
+				node.require("ready");
+			}
+			callers.add(nodes.get(0));
+		}
+		Table table = new Table("System", "Lines in the record", "Median round trip (us)", "Ratio to a socket");
+		for (int lines : List.of(1, 10_000)) {
+			double[][] times = new double[systems.size()][this.brief ? 1 : 11];
+			for (int turn = -times[0].length; turn < times[0].length; turn++) {
+				for (int index = 0; index < times.length; index++) {
+					times[index][Math.max(turn, 0)] = Double.parseDouble(callers.get(index).ask("call " + lines)) / 1e3;
+				}
+			}
+			for (int index = 0; index < times.length; index++) {
+				table.row(systems.get(index), lines, median(times[index]), median(times[index]) / median(times[0]));
+			}
+		}
+		stopAll();
 	}
 
 	/**

@@ -93,6 +93,7 @@ public class EventNode {
 			NodeProgram.say(words[0] + " " + switch (words[0]) {
 				case "rate" -> node.rate(publisher, Integer.parseInt(words[1]));
 				case "pace" -> node.pace(publisher, Integer.parseInt(words[1]));
+				case "rare" -> rare(publisher, Integer.parseInt(words[1]), Integer.parseInt(words[2]));
 				case "latencies" -> node.latencies();
 				default -> NodeProgram.usedHeap();
 			});
@@ -164,8 +165,13 @@ public class EventNode {
 		}
 	}
 
+	/**
+	 * Return the latencies since the last call.
+	 */
 	private synchronized String latencies() {
-		return this.latencies.stream().map(String::valueOf).collect(Collectors.joining(","));
+		String all = this.latencies.stream().map(String::valueOf).collect(Collectors.joining(","));
+		this.latencies.clear();
+		return all;
 	}
 
 	/**
@@ -194,6 +200,18 @@ public class EventNode {
 			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
 		}
 		awaitAcknowledgements(new int[RECEIVERS], count / ACKNOWLEDGE_EVERY);
+		return count;
+	}
+
+	/**
+	 * Publish timed events, each after a silence. They are too few to be acknowledged.
+	 */
+	private static int rare(Consumer<Tick> publisher, int count, int silenceSeconds) {
+		for (int i = 0; i < count; i++) {
+			LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(silenceSeconds));
+			publisher.accept(new Tick(System.nanoTime(), true, PADDING));
+		}
+		LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
 		return count;
 	}
 
