@@ -83,6 +83,8 @@ public final class Link {
 
 	private final RemoteMonitors remoteMonitors = new RemoteMonitors();
 
+	private final AtomicReference<byte @Nullable []> deferredControl = new AtomicReference<>();
+
 	private final Runnable writeTask = () -> write(READ_AFTER_FAILED_WRITE);
 
 	private volatile @Nullable Executor writers;
@@ -226,10 +228,39 @@ public final class Link {
 	 * @return whether the link is still open
 	 */
 	public boolean sendControl(byte[] frame) {
-		if (isOpen() && !queued(this.outgoing.offerControl(frame))) {
+		queueControl(frame);
+		startWriter();
+		return isOpen();
+	}
+
+	/**
+	 * Queue a control message and a message behind it, for one write. A deferred control
+	 * message goes first.
+	 * @return {@code false} if the link is closed or the queue is full
+	 * @throws MessageTooLargeException if the message exceeds the link's size limit
+	 */
+	public boolean send(byte[] control, byte[] frame) {
+		requireFits(frame);
+		queueControl(this.deferredControl.getAndSet(null));
+		queueControl(control);
+		return send(frame);
+	}
+
+	/**
+	 * Keep a control message that can wait for any time, so that it needs no write of its
+	 * own. Only the last one is kept.
+	 */
+	public void deferControl(byte[] frame) {
+		byte[] previous = this.deferredControl.getAndSet(frame);
+		if (previous != null) {
+			sendControl(previous);
+		}
+	}
+
+	private void queueControl(byte @Nullable [] frame) {
+		if (frame != null && isOpen() && !this.outgoing.offerControl(frame)) {
 			abort("the send queue is full: the other node is not reading the responses to its requests");
 		}
-		return isOpen();
 	}
 
 	/**

@@ -115,24 +115,21 @@ public final class Calls {
 		if (refusal != null) {
 			return failed(Reason.TOO_MANY, name, link.name(), refusal);
 		}
-		return callWithPermits(link, name, request, timeout, reader, false);
+		return callWithPermits(link, name, request, timeout, reader);
 	}
 
 	/**
 	 * Call a process for one of the starter's features, which limits its own calls and
-	 * runs no callback of the application on the response. The call does not fail for
-	 * lack of a permit or a thread.
+	 * runs no callback of the application on the response. The call needs no permit, and
+	 * does not fail for lack of a thread.
 	 * <p>
-	 * Without a permit it sets no monitor on a JVM node, which refuses one beyond its
-	 * limit with {@code noproc}: the caller would take a live process for a missing one.
-	 * That node sends the exit signal all the same.
+	 * It sets no monitor on a JVM node, which sends the exit signal all the same. That
+	 * saves two frames, and the node would refuse a monitor beyond its limit with
+	 * {@code noproc}, as if the process were missing.
 	 * @see #call(Link, String, Term, Duration, ResponseReader)
 	 */
 	public <T extends @Nullable Object> CompletableFuture<T> callOwn(Link link, String name, Term request,
 			Duration timeout, ResponseReader<T> reader) {
-		if (acquirePermits() == null) {
-			return callWithPermits(link, name, request, timeout, reader, true);
-		}
 		boolean beam = link.peer().supportsNamedMonitors() && !link.peer().sendsMetadata();
 		CompletableFuture<Term> arrived = send(link, name, this.identifiers.reference(), request, timeout, beam);
 		CompletableFuture<T> result = resultOf(arrived);
@@ -157,7 +154,7 @@ public final class Calls {
 	}
 
 	private <T extends @Nullable Object> CompletableFuture<T> callWithPermits(Link link, String name, Term request,
-			Duration timeout, ResponseReader<T> reader, boolean own) {
+			Duration timeout, ResponseReader<T> reader) {
 		boolean begun = false;
 		try {
 			ReferenceTerm reference = this.identifiers.reference();
@@ -171,9 +168,6 @@ public final class Calls {
 				this.callPermits.release();
 				if (result.isDone()) {
 					this.threads.release();
-				}
-				else if (own) {
-					this.callbacks.runOwn(() -> complete(result, reader, response, failure));
 				}
 				else {
 					this.callbacks.run(() -> complete(result, reader, response, failure),
@@ -221,7 +215,8 @@ public final class Calls {
 	 */
 	CompletableFuture<Term> monitor(Link link, String name, Duration timeout) {
 		ReferenceTerm reference = this.identifiers.reference();
-		return open(new Call(link, name, true), reference, timeout, () -> sendMonitor(link, name, reference));
+		return open(new Call(link, name, true), reference, timeout,
+				() -> link.sendControl(monitorFrame(name, reference)));
 	}
 
 	private CompletableFuture<Term> send(Link link, String name, ReferenceTerm reference, Term request,
@@ -233,11 +228,11 @@ public final class Calls {
 			return failed(Reason.QUEUE_FULL, name, link.name(), FULL);
 		}
 		return open(new Call(link, name, monitored), reference, timeout,
-				() -> (!monitored || sendMonitor(link, name, reference)) && link.send(frame));
+				() -> monitored ? link.send(monitorFrame(name, reference), frame) : link.send(frame));
 	}
 
-	private boolean sendMonitor(Link link, String name, ReferenceTerm reference) {
-		return link.sendControl(Frames.monitor(self(), AtomTerm.of(name), reference));
+	private byte[] monitorFrame(String name, ReferenceTerm reference) {
+		return Frames.monitor(self(), AtomTerm.of(name), reference);
 	}
 
 	private CompletableFuture<Term> open(Call call, ReferenceTerm reference, Duration timeout, BooleanSupplier send) {
@@ -317,6 +312,12 @@ public final class Calls {
 		if (this.callPermits.availablePermits() < this.limit / 2) {
 			// Otherwise the next call's monitor could exceed the other node's limit
 			demonitor(call, reference);
+			call.reply().complete(response);
+		}
+		else if (call.monitored() && call.link().peer().sendsMetadata()) {
+			// One outdated monitor does a JVM node no harm, and a write costs as much as
+			// the rest of a small call
+			call.link().deferControl(Frames.demonitor(self(), AtomTerm.of(call.name()), reference));
 			call.reply().complete(response);
 		}
 		else {

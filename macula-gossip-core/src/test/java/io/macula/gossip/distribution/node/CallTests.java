@@ -15,15 +15,19 @@ import io.macula.gossip.CallException;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.DistributionLimits;
 import io.macula.gossip.distribution.Message;
+import io.macula.gossip.distribution.link.LinkTable;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.testing.Loopback;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.test.util.ReflectionTestUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -168,12 +172,22 @@ class CallTests {
 	}
 
 	@Test
-	void ownCallAboveTheLimitShouldGoOutWithoutAMonitor() throws Exception {
-		assertThatFails(callOwn("nobody", LONG), CallException.Reason.NO_PROCESS);
+	void ownCallShouldNeedNoPermitAndSetNoMonitor() throws Exception {
 		openAllCalls();
 		assertThat(callOwn("echo", LONG).get(10, TimeUnit.SECONDS)).isEqualTo(Term.of(7));
 		assertThatFails(callOwn("nobody", Duration.ofMillis(200)), CallException.Reason.TIMED_OUT);
 		assertThatFails(call("echo", LONG), CallException.Reason.TOO_MANY);
+	}
+
+	@Test
+	void answeredCallsShouldLeaveAtMostOneMonitorUntilTheNextCall() throws Exception {
+		for (int i = 0; i < 20; i++) {
+			CompletableFuture.allOf(call("echo", LONG), call("echo", LONG), call("echo", LONG)).get();
+		}
+		// Its response follows the frames that are on their way
+		callOwn("echo", LONG).get();
+		LinkTable links = (LinkTable) ReflectionTestUtils.getField(this.b.node(), "table");
+		assertThat(links.link(A).remoteMonitors()).extracting("monitors", InstanceOfAssertFactories.MAP).hasSize(1);
 	}
 
 	@ParameterizedTest
