@@ -33,7 +33,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.util.Assert;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -262,9 +261,11 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 	 * @throws IllegalArgumentException if it is too large
 	 */
 	public void checkSize(Item item) {
-		Assert.isTrue(item.payload().length <= this.maxPayloadBytes,
-				() -> "The event '%s' has %d bytes, but the limit is %d. Send an identifier instead, and let the receivers load the data."
-					.formatted(item.name(), item.payload().length, this.maxPayloadBytes));
+		if (item.payload().length > this.maxPayloadBytes) {
+			throw new IllegalArgumentException(
+					"The event '%s' has %d bytes, but the limit is %d. Send an identifier instead, and let the receivers load the data."
+						.formatted(item.name(), item.payload().length, this.maxPayloadBytes));
+		}
 	}
 
 	/**

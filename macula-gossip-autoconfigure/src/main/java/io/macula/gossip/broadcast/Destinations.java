@@ -84,13 +84,15 @@ final class Destinations {
 		if (!this.countsEarlierItems) {
 			((hold != Joining.Hold.NO) ? this.lastHeldAt : this.lastSentAt).put(audience, System.nanoTime());
 		}
-		List<Outbox> offered = new ArrayList<>(this.connected.size());
+		List<Outbox> offered = new ArrayList<>();
 		this.connected.forEach((node, destination) -> {
 			if (audience.includes(destination.application)) {
 				receipt.expect();
-				offered.add(destination.outbox);
 				if (!destination.outbox.offer(item, receipt)) {
 					receipt.record(node, false);
+				}
+				if (destination.outbox.needsSend()) {
+					offered.add(destination.outbox);
 				}
 			}
 		});

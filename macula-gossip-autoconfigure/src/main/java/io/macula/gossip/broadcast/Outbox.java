@@ -74,6 +74,12 @@ final class Outbox {
 	private boolean sending;
 
 	/**
+	 * Whether the timer or a response will send the queued items, so that another one
+	 * needs no call of {@link #send()}.
+	 */
+	private volatile boolean collecting;
+
+	/**
 	 * When the timer next calls {@link #send()}, if it will.
 	 */
 	private @Nullable Long wakeUpAt;
@@ -117,7 +123,17 @@ final class Outbox {
 		}
 		this.queuedBytes += item.size();
 		this.queue.add(new Waiting(this.last, item, receipt));
+		if (this.collecting && this.queuedBytes >= SendWindow.BATCH_BYTES) {
+			this.collecting = false;
+		}
 		return true;
+	}
+
+	/**
+	 * Return whether {@link #send()} must follow an offer.
+	 */
+	boolean needsSend() {
+		return !this.collecting;
 	}
 
 	/**
@@ -221,6 +237,7 @@ final class Outbox {
 	 */
 	private synchronized @Nullable Transmission next() {
 		this.sending = false;
+		this.collecting = false;
 		long now = this.clock.getAsLong();
 		boolean streaming = this.kind == ReceiverKind.STREAMING;
 		long untilCall = (this.covered < this.last || !this.queue.isEmpty() || this.earlierDue)
@@ -228,6 +245,7 @@ final class Outbox {
 		long delay = Math.min(untilCall, streaming ? this.window.untilSend(this.queuedBytes, now) : SendWindow.NEVER);
 		// Without a timer, what would be due later is due now
 		if (delay == SendWindow.NEVER || (delay > 0 && wakeUpAfter(delay, now))) {
+			this.collecting = !this.queue.isEmpty();
 			return null;
 		}
 		boolean call = untilCall <= Math.max(0, delay);
@@ -314,6 +332,7 @@ final class Outbox {
 		List<Receipt> ended = new ArrayList<>();
 		synchronized (this) {
 			this.window.failed();
+			this.collecting = false;
 			this.failing = true;
 			this.earlierDue |= batch.earlierAge() != Batch.NONE;
 			this.covered = this.confirmed;

@@ -51,6 +51,10 @@ final class EventObservations {
 	}
 
 	static void run(Observation observation, Runnable action) {
+		if (observation == Observation.NOOP) {
+			action.run();
+			return;
+		}
 		try (Observation.Scope scope = observation.openScope()) {
 			action.run();
 		}
@@ -64,7 +68,11 @@ final class EventObservations {
 	}
 
 	private Observation start(String name, String event, Supplier<Observation.Context> context) {
-		return Observation.createNotStarted(name, context, this.registry.get())
+		ObservationRegistry registry = this.registry.get();
+		if (registry == ObservationRegistry.NOOP) {
+			return Observation.NOOP;
+		}
+		return Observation.createNotStarted(name, context, registry)
 			.contextualName(name + " " + event)
 			.lowCardinalityKeyValue("event", event)
 			.start();

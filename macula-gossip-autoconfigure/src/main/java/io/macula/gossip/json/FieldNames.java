@@ -5,6 +5,8 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -43,6 +45,11 @@ final class FieldNames {
 	private static final Pattern ACCESSOR_PREFIX = Pattern.compile("^(set|get|with)(?=[A-Z])");
 
 	private final Map<Class<?>, Set<String>> accepted = new ConcurrentHashMap<>();
+
+	/**
+	 * For each type, the start of a JSON object whose first field it accepts.
+	 */
+	private final Map<Class<?>, byte[]> knownStarts = new ConcurrentHashMap<>();
 
 	/**
 	 * Return the name of a property under each of Jackson's naming strategies.
@@ -96,6 +103,32 @@ final class FieldNames {
 			set.addAll(names);
 			this.accepted.put(type, set);
 		}
+	}
+
+	/**
+	 * Return whether only a parser can tell if a value was read from any field. A sender
+	 * writes each value of a type with the same first field, so that is rare.
+	 */
+	boolean needsParsing(Object value, byte[] json) {
+		if (!this.accepted.containsKey(value.getClass())) {
+			return false;
+		}
+		byte[] start = this.knownStarts.get(value.getClass());
+		return start == null || json.length < start.length
+				|| !Arrays.equals(json, 0, start.length, start, 0, start.length);
+	}
+
+	/**
+	 * Check the field at which a parser has stopped.
+	 * @param field the first that the value accepts, or else the last; {@code null} if
+	 * there is none
+	 */
+	@Nullable Object checkedAt(Object value, @Nullable String field) {
+		if (field != null) {
+			checked(value, List.of(field));
+			this.knownStarts.put(value.getClass(), ("{\"" + field + "\":").getBytes(StandardCharsets.UTF_8));
+		}
+		return value;
 	}
 
 	/**

@@ -49,10 +49,16 @@ public final class Jackson2MessageConverter implements GossipMessageConverter, T
 
 	private final TypeCheck check;
 
+	private final ReaderCache<ObjectReader> strictReaders;
+
+	private final ReaderCache<ObjectReader> lenientReaders;
+
 	@SuppressWarnings("this-escape") // The suppliers run only after construction
 	private Jackson2MessageConverter(Supplier<@Nullable ObjectMapper> source) {
 		this.mapper = new Derived<>(source, () -> createMapper(source.get(), Jackson2ExactValues::apply));
 		this.valueMapper = new Derived<>(source, this::createValueMapper);
+		this.strictReaders = new ReaderCache<>((type) -> reader(this.mapper.get(), type));
+		this.lenientReaders = new ReaderCache<>((type) -> reader(this.mapper.get(), type, EXACT_FIELDS));
 		this.check = new TypeCheck((type) -> new Jackson2TypeDescriptions(this.mapper.get()).of(type));
 		this.treeWriter = new Derived<>(source,
 				() -> new Jackson2TreeWriter(createMapper(source.get(), UnaryOperator.identity())));
@@ -123,17 +129,17 @@ public final class Jackson2MessageConverter implements GossipMessageConverter, T
 
 	@Override
 	public @Nullable Object read(byte[] json, Type type) {
-		return read(this.mapper.get(), json, type);
+		return read(this.strictReaders.get(type), json);
 	}
 
 	@Override
 	public @Nullable Object readLeniently(byte[] json, Type type) {
-		return read(this.mapper.get(), json, type, EXACT_FIELDS);
+		return read(this.lenientReaders.get(type), json);
 	}
 
 	@Override
 	public @Nullable Object convert(Object value, Type type) {
-		return read(this.valueMapper.get(), write(value), type, EXACT_FIELDS);
+		return read(reader(this.valueMapper.get(), type, EXACT_FIELDS), write(value));
 	}
 
 	@Override
@@ -147,9 +153,13 @@ public final class Jackson2MessageConverter implements GossipMessageConverter, T
 		return this.naming.get().names().checked(value, TreeCoercions.fieldNames(tree));
 	}
 
-	private @Nullable Object read(ObjectMapper mapper, byte[] json, Type type, DeserializationFeature... disabled) {
-		ObjectReader reader = mapper.readerFor(mapper.constructType(type)).withoutFeatures(disabled);
-		return unchecked((source) -> this.naming.get().checked(reader.readValue(source), source, mapper), json);
+	private static ObjectReader reader(ObjectMapper mapper, Type type, DeserializationFeature... disabled) {
+		return mapper.readerFor(mapper.constructType(type)).withoutFeatures(disabled);
+	}
+
+	private @Nullable Object read(ObjectReader reader, byte[] json) {
+		return unchecked((source) -> this.naming.get().checked(reader.readValue(source), source, this.mapper.get()),
+				json);
 	}
 
 	private static <S, T extends @Nullable Object> T unchecked(JacksonFunction<S, T> function, S source) {

@@ -47,6 +47,9 @@ public final class Jackson2NamingModule extends SimpleModule {
 	 * @throws IllegalArgumentException if it was not
 	 */
 	public @Nullable Object checked(@Nullable Object value, byte[] json, ObjectMapper mapper) throws IOException {
+		if (value == null || !this.names.needsParsing(value, json)) {
+			return value;
+		}
 		String last = null;
 		try (JsonParser parser = mapper.createParser(json)) {
 			parser.nextToken();
@@ -56,7 +59,7 @@ public final class Jackson2NamingModule extends SimpleModule {
 				parser.skipChildren();
 			}
 		}
-		return this.names.checked(value, (last != null) ? List.of(last) : List.of());
+		return this.names.checkedAt(value, last);
 	}
 
 	FieldNames names() {

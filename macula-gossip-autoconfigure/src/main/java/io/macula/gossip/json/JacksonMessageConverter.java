@@ -1,6 +1,8 @@
 package io.macula.gossip.json;
 
 import java.lang.reflect.Type;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import io.macula.gossip.GossipMessageConverter;
@@ -9,6 +11,7 @@ import io.macula.gossip.support.CheckingConverter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
@@ -43,6 +46,10 @@ public final class JacksonMessageConverter implements GossipMessageConverter, Tr
 	private final Supplier<TreeWriter> treeWriter;
 
 	private final Supplier<TreeReader> treeReader;
+
+	private final Map<JsonMapper, ReaderCache<ObjectReader>> strictReaders = new ConcurrentHashMap<>();
+
+	private final Map<JsonMapper, ReaderCache<ObjectReader>> lenientReaders = new ConcurrentHashMap<>();
 
 	@SuppressWarnings("this-escape") // The suppliers run only after construction
 	private JacksonMessageConverter(Supplier<JsonMapper> source) {
@@ -97,17 +104,17 @@ public final class JacksonMessageConverter implements GossipMessageConverter, Tr
 
 	@Override
 	public @Nullable Object read(byte[] json, Type type) {
-		return read(this.reader.get(), json, type);
+		return read(this.reader.get(), json, type, false);
 	}
 
 	@Override
 	public @Nullable Object readLeniently(byte[] json, Type type) {
-		return read(this.reader.get(), json, type, EXACT_FIELDS);
+		return read(this.reader.get(), json, type, true);
 	}
 
 	@Override
 	public @Nullable Object convert(Object value, Type type) {
-		return read(this.valueReader.get(), write(value), type, EXACT_FIELDS);
+		return read(this.valueReader.get(), write(value), type, true);
 	}
 
 	@Override
@@ -122,10 +129,18 @@ public final class JacksonMessageConverter implements GossipMessageConverter, Tr
 			.checked(this.treeReader.get().read(tree, type), TreeCoercions.fieldNames(tree));
 	}
 
-	private @Nullable Object read(JsonReader reader, byte[] json, Type type, DeserializationFeature... disabled) {
-		Object value = reader
-			.read((mapper) -> mapper.readerFor(mapper.constructType(type)).withoutFeatures(disabled).readValue(json));
+	private @Nullable Object read(JsonReader reader, byte[] json, Type type, boolean lenient) {
+		Object value = reader.read((mapper) -> readers(mapper, lenient).get(type).readValue(json));
 		return this.naming.get().checked(value, json, this.mapper.get());
+	}
+
+	private ReaderCache<ObjectReader> readers(JsonMapper mapper, boolean lenient) {
+		return lenient
+				? this.lenientReaders.computeIfAbsent(mapper,
+						(key) -> new ReaderCache<>(
+								(type) -> key.readerFor(key.constructType(type)).withoutFeatures(EXACT_FIELDS)))
+				: this.strictReaders.computeIfAbsent(mapper,
+						(key) -> new ReaderCache<>((type) -> key.readerFor(key.constructType(type))));
 	}
 
 }

@@ -89,9 +89,9 @@ public final class JsonReader {
 	public <T> T read(Function<JsonMapper, T> read) {
 		int last = this.mappers.size() - 1;
 		JacksonException failure = null;
-		for (JsonMapper mapper : this.mappers.subList(0, last)) {
+		for (int i = 0; i < last; i++) {
 			try {
-				return read.apply(mapper);
+				return read.apply(this.mappers.get(i));
 			}
 			catch (JacksonException ex) {
 				failure = ex;

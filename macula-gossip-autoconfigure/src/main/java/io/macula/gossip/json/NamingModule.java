@@ -49,6 +49,9 @@ public final class NamingModule extends SimpleModule {
 	 * @throws IllegalArgumentException if it was not
 	 */
 	public @Nullable Object checked(@Nullable Object value, byte[] json, ObjectMapper mapper) {
+		if (value == null || !this.names.needsParsing(value, json)) {
+			return value;
+		}
 		String last = null;
 		try (JsonParser parser = mapper.createParser(json)) {
 			parser.nextToken();
@@ -58,7 +61,7 @@ public final class NamingModule extends SimpleModule {
 				parser.skipChildren();
 			}
 		}
-		return this.names.checked(value, (last != null) ? List.of(last) : List.of());
+		return this.names.checkedAt(value, last);
 	}
 
 	FieldNames names() {

@@ -96,7 +96,9 @@ final class SimulatedChannel implements Receiver {
 		if (!this.outbox.offer(PackedItem.of(new Item(String.valueOf(++this.published), new byte[bytes])), receipt)) {
 			receipt.record(NODE, false);
 		}
-		this.outbox.send();
+		if (this.outbox.needsSend()) {
+			this.outbox.send();
+		}
 		return receipt.seal();
 	}
 

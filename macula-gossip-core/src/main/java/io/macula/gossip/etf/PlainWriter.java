@@ -27,9 +27,7 @@ final class PlainWriter {
 			this.output.writeByte(Tag.NIL_EXT);
 		}
 		else if (term instanceof BinaryTerm binary) {
-			this.output.writeByte(Tag.BINARY_EXT);
-			this.output.writeInt(binary.length());
-			binary.write(this.output);
+			writeBinary(binary);
 		}
 		else if (term instanceof FloatTerm number) {
 			this.output.writeByte(Tag.NEW_FLOAT_EXT);
@@ -44,6 +42,12 @@ final class PlainWriter {
 		else {
 			writeIdentifier(term);
 		}
+	}
+
+	void writeBinary(BinaryTerm binary) {
+		this.output.writeByte(Tag.BINARY_EXT);
+		this.output.writeInt(binary.length());
+		binary.write(this.output);
 	}
 
 	private void writeIdentifier(Term term) {

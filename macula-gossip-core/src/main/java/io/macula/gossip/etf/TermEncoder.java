@@ -1,6 +1,7 @@
 package io.macula.gossip.etf;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -142,11 +143,33 @@ public final class TermEncoder {
 	private void writeList(ListTerm list, int depth) {
 		this.output.writeByte(Tag.LIST_EXT);
 		this.output.writeInt(list.elements().size());
-		for (Term element : list.elements()) {
-			write(element, depth);
+		if (!writeBinaries(list.elements())) {
+			for (Term element : list.elements()) {
+				write(element, depth);
+			}
 		}
 		Term tail = list.tail();
 		write((tail != null) ? tail : ListTerm.EMPTY, depth);
+	}
+
+	/**
+	 * Write a list's elements if all are binaries, as in a batch of events. The buffer
+	 * then grows only once.
+	 */
+	private boolean writeBinaries(List<Term> elements) {
+		long bytes = 0;
+		for (Term element : elements) {
+			if (!(element instanceof BinaryTerm binary)) {
+				return false;
+			}
+			bytes += 1 + Integer.BYTES + binary.length();
+		}
+		// With the end of the list
+		this.output.grow(Math.toIntExact(bytes + 1));
+		for (Term element : elements) {
+			this.plain.writeBinary((BinaryTerm) element);
+		}
+		return true;
 	}
 
 	private static void checkDepth(int depth) {

@@ -48,18 +48,22 @@ final class TermOutput {
 	}
 
 	void writeShort(int value) {
-		writeByte(value >> 8);
-		writeByte(value);
+		writeNumber(value, Short.BYTES);
 	}
 
 	void writeInt(long value) {
-		writeShort((int) (value >> 16));
-		writeShort((int) value);
+		writeNumber(value, Integer.BYTES);
 	}
 
 	void writeLong(long value) {
-		writeInt(value >> 32);
-		writeInt(value);
+		writeNumber(value, Long.BYTES);
+	}
+
+	private void writeNumber(long value, int length) {
+		grow(length);
+		for (int shift = (length - 1) * Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
+			this.bytes[this.size++] = (byte) (value >> shift);
+		}
 	}
 
 	void writeBytes(byte[] value) {
@@ -73,17 +77,12 @@ final class TermOutput {
 	}
 
 	void writeSize(int smallTag, int largeTag, int value) {
-		if (value <= 0xFF) {
-			writeByte(smallTag);
-			writeByte(value);
-		}
-		else {
-			writeByte(largeTag);
-			writeInt(value);
-		}
+		boolean small = value <= 0xFF;
+		writeByte(small ? smallTag : largeTag);
+		writeNumber(value, small ? 1 : Integer.BYTES);
 	}
 
-	private void grow(int needed) {
+	void grow(int needed) {
 		if (needed > this.bytes.length - this.size) {
 			int least = Math.addExact(this.size, needed);
 			// What is larger than all before it is most often the last

@@ -2,12 +2,15 @@ package io.macula.gossip.message;
 
 import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Type;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.etf.BinaryTerm;
@@ -77,7 +80,7 @@ final class TypedWriter {
 			return map(map, depth);
 		}
 		Term term = (value != null && kind == Kind.JSON) ? BinaryTerm.wrap(json(value)) : kind.write(value);
-		countWithin(term, 0);
+		countWithin(term);
 		return term;
 	}
 
@@ -94,24 +97,30 @@ final class TypedWriter {
 	 * Count the elements of a term in the same way as the receiver's decoder. The encoder
 	 * checks the depth.
 	 */
-	private void countWithin(Term term, int depth) {
-		if (term instanceof TupleTerm tuple) {
-			countAll(tuple.elements(), depth);
-		}
-		else if (term instanceof ListTerm list && !list.elements().isEmpty()) {
-			countAll(list.elements(), depth);
-			countAll(List.of((list.tail() != null) ? list.tail() : ListTerm.EMPTY), depth);
-		}
-		else if (term instanceof MapTerm map) {
-			map.entries().forEach((entry) -> countAll(List.of(entry.getKey(), entry.getValue()), depth));
+	private void countWithin(Term term) {
+		Deque<Term> open = new ArrayDeque<>(0);
+		for (Term next = term; next != null; next = open.poll()) {
+			for (Term part : partsOf(next)) {
+				count(1);
+				if (!(part instanceof BinaryTerm)) {
+					open.add(part);
+				}
+			}
+			if (next instanceof ListTerm list && !list.elements().isEmpty()) {
+				count(1);
+				open.add((list.tail() != null) ? list.tail() : ListTerm.EMPTY);
+			}
 		}
 	}
 
-	private void countAll(List<Term> terms, int depth) {
-		count(terms.size());
-		if (depth < TermLimits.MAX_DEPTH) {
-			terms.forEach((term) -> countWithin(term, depth + 1));
+	private static List<Term> partsOf(Term term) {
+		if (term instanceof MapTerm map) {
+			return map.entries().stream().flatMap((entry) -> Stream.of(entry.getKey(), entry.getValue())).toList();
 		}
+		if (term instanceof ListTerm list) {
+			return list.elements();
+		}
+		return (term instanceof TupleTerm tuple) ? tuple.elements() : List.of();
 	}
 
 	private Term list(Collection<?> values, int depth) {

@@ -25,6 +25,7 @@ import io.macula.gossip.event.ReactiveEventPublisher;
 import io.micrometer.observation.ObservationRegistry;
 import reactor.core.publisher.Mono;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -58,6 +59,11 @@ public final class GossipEventAutoConfiguration {
 	@Bean
 	static ListenerTypeCollector gossipListenerTypeCollector() {
 		return new ListenerTypeCollector();
+	}
+
+	@Bean
+	static PayloadListenerFactory gossipPayloadListenerFactory(BeanFactory beans) {
+		return new PayloadListenerFactory(beans);
 	}
 
 	/**

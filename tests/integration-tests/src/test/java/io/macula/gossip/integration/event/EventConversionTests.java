@@ -61,10 +61,11 @@ class EventConversionTests {
 	void whenNoJsonFieldMatchesTheEventClassShouldReportTheEventAsUnreadable(CapturedOutput output) {
 		ApplicationContext sender = this.cluster.start("orders", NoListeners.class);
 		ApplicationContext receiver = this.cluster.start("orders", Listeners.class);
-		sender.getBean(ClusterEventPublisher.class).publish(new Unrelated("x"));
-		sender.getBean(ClusterEventPublisher.class).publish(ORDER);
-		awaitReceived(receiver, ORDER);
-		assertThat(Cluster.count(receiver, "events", "unreadable")).isOne();
+		for (Object event : List.of(new Unrelated("x"), ORDER, new Unrelated("y"), ORDER)) {
+			sender.getBean(ClusterEventPublisher.class).publish(event);
+		}
+		awaitReceived(receiver, ORDER, ORDER);
+		assertThat(Cluster.count(receiver, "events", "unreadable")).isEqualTo(2);
 		assertThat(output.getOut()).containsPattern("WARN.*order-placed.*None of the JSON's fields");
 	}
 

@@ -1,0 +1,78 @@
+package io.macula.gossip.autoconfigure.event;
+
+import java.lang.reflect.Method;
+
+import io.macula.gossip.event.ClusterEventEnvelope;
+import io.macula.gossip.event.EventTypes;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.annotation.AnnotationConfigUtils;
+import org.springframework.context.event.ApplicationListenerMethodAdapter;
+import org.springframework.context.event.DefaultEventListenerFactory;
+import org.springframework.context.event.EventListener;
+import org.springframework.context.event.EventListenerFactory;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+
+/**
+ * Creates the listeners for plain {@code @EventListener} methods that take a cluster
+ * event, in place of Spring's default factory. They are Spring's own, with one shortcut:
+ * Spring would resolve the envelope's type variable anew for each event, which costs
+ * several times as much as the rest of the call.
+ */
+final class PayloadListenerFactory implements EventListenerFactory, Ordered {
+
+	private final BeanFactory beans;
+
+	PayloadListenerFactory(BeanFactory beans) {
+		this.beans = beans;
+	}
+
+	@Override
+	public boolean supportsMethod(Method method) {
+		if (method.getParameterCount() != 1 || !(method.getGenericParameterTypes()[0] instanceof Class<?> parameter)
+				|| ApplicationEvent.class.isAssignableFrom(parameter)) {
+			return false;
+		}
+		EventListener annotation = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
+		return annotation != null && annotation.classes().length == 0
+				&& EventTypes.declaredBy(method).findAny().isPresent() && hasSpringsDefaultFactory();
+	}
+
+	/**
+	 * An application can replace that bean.
+	 */
+	private boolean hasSpringsDefaultFactory() {
+		String name = AnnotationConfigUtils.EVENT_LISTENER_FACTORY_BEAN_NAME;
+		return this.beans.containsBean(name) && this.beans.getBean(name) instanceof DefaultEventListenerFactory factory
+				&& factory.getClass() == DefaultEventListenerFactory.class && factory.getOrder() == LOWEST_PRECEDENCE;
+	}
+
+	@Override
+	public ApplicationListener<?> createApplicationListener(String beanName, Class<?> type, Method method) {
+		Class<?> parameter = method.getParameterTypes()[0];
+		return new ApplicationListenerMethodAdapter(beanName, type, method) {
+
+			@Override
+			protected @Nullable Object @Nullable [] resolveArguments(ApplicationEvent event) {
+				return (event instanceof ClusterEventEnvelope<?> envelope
+						&& parameter.isInstance(envelope.getPayload())) ? new Object[] { envelope.getPayload() }
+								: super.resolveArguments(event);
+			}
+
+		};
+	}
+
+	/**
+	 * Just before the default factory, and so after all others, such as that for
+	 * transactional listeners.
+	 */
+	@Override
+	public int getOrder() {
+		return LOWEST_PRECEDENCE - 1;
+	}
+
+}
