@@ -46,7 +46,8 @@ final class AbsentNodes {
 	Map<String, Object> describe(GossipClusterService service) {
 		Map<Boolean, List<DepartedNode>> absent = find(service).stream()
 			.sorted(Comparator.comparing(DepartedNode::at).reversed())
-			.collect(Collectors.partitioningBy((each) -> ServiceInternals.of(service).hasLeft(each.node().name())));
+			.collect(Collectors
+				.partitioningBy((each) -> ServiceInternals.of(service).departureOf(each.node().name()).isOrderly()));
 		List<DepartedNode> missing = absent.getOrDefault(false, List.of());
 		List<DepartedNode> left = absent.getOrDefault(true, List.of());
 		// A node that cannot link is heard again and again, so an order by time would

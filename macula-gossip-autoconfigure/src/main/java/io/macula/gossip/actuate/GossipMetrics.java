@@ -18,6 +18,7 @@ import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
+import io.macula.gossip.support.Departure;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.ServiceInternals;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -79,7 +80,10 @@ public class GossipMetrics implements MeterBinder, ApplicationListener<GossipEve
 	}
 
 	private boolean wasVisitor(NodeDownEvent event) {
-		return this.services.stream().anyMatch((service) -> ServiceInternals.of(service).wasVisitor(event));
+		return this.services.stream()
+			.anyMatch((service) -> ServiceInternals.of(service)
+				.departureOf(event)
+				.cause() == Departure.Cause.END_OF_VISIT);
 	}
 
 	@Override

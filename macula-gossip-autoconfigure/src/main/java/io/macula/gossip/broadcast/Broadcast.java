@@ -21,6 +21,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.support.Departure;
 import io.macula.gossip.support.LogText;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.ServiceInternals;
@@ -364,7 +365,7 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 			this.destinations.down(down.getNode(), down.getReason() == NodeDownReason.UNRESPONSIVE);
 			Inbox inbox = this.inbox;
 			if (inbox != null && this.running && this.policy.has(ChannelPolicy.Option.REPORTS_DISCONNECTS)
-					&& !ServiceInternals.of(this.cluster).wasUntrusted(down)) {
+					&& ServiceInternals.of(this.cluster).departureOf(down).trust() == Departure.Trust.TRUSTED) {
 				inbox.disconnected(down.getNode());
 			}
 			this.lostSenders.down(down);

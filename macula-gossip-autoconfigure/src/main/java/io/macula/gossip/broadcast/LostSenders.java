@@ -12,6 +12,7 @@ import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.support.Departure;
 import io.macula.gossip.support.ProcessDirectory;
 import io.macula.gossip.support.ServiceInternals;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,7 @@ final class LostSenders {
 			return;
 		}
 		NodeDownEvent own = this.lost.remove(node.name());
-		if (own != null && ServiceInternals.of(this.cluster).hasRestarted(own)) {
+		if (own != null && ServiceInternals.of(this.cluster).departureOf(own).restarted()) {
 			this.report.accept(node.name());
 		}
 		for (NodeDownEvent down : List.copyOf(this.lost.values())) {
@@ -89,9 +90,9 @@ final class LostSenders {
 	 * too. A BEAM node's normal stop looks the same.
 	 */
 	private boolean mayHaveSent(NodeDownEvent down, boolean beam) {
-		ServiceInternals internals = ServiceInternals.of(this.cluster);
-		if (down.isGraceful() || down.getReason() == NodeDownReason.STOPPED || internals.wasUntrusted(down)
-				|| internals.wasVisitor(down)) {
+		Departure departure = ServiceInternals.of(this.cluster).departureOf(down);
+		if (down.isGraceful() || down.getReason() == NodeDownReason.STOPPED || departure.isOrderly()
+				|| departure.trust() != Departure.Trust.TRUSTED) {
 			return false;
 		}
 		return (down.getReason() == NodeDownReason.LINK_CLOSED) ? !beam && isInstance(down.getNode())

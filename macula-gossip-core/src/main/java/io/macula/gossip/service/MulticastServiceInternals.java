@@ -23,6 +23,7 @@ import io.macula.gossip.service.runtime.GossipSession;
 import io.macula.gossip.service.runtime.SessionQueries;
 import io.macula.gossip.support.ContextDestruction;
 import io.macula.gossip.support.DepartedNode;
+import io.macula.gossip.support.Departure;
 import io.macula.gossip.support.ListenerWatch;
 import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.transport.Transport;
@@ -126,13 +127,15 @@ final class MulticastServiceInternals implements ServiceInternals {
 	}
 
 	@Override
-	public boolean hasLeft(NodeName node) {
-		return query((queries) -> queries.hasLeft(node));
+	public Departure departureOf(NodeDownEvent event) {
+		GossipSession current = this.session.get();
+		return (current != null) ? current.queries().departureOf(event) : Departure.UNKNOWN;
 	}
 
 	@Override
-	public boolean wasUnresponsive(NodeName node) {
-		return query((queries) -> queries.wasUnresponsive(node));
+	public Departure departureOf(NodeName node) {
+		GossipSession current = this.session.get();
+		return (current != null) ? current.queries().departureOf(node) : Departure.UNKNOWN;
 	}
 
 	@Override
@@ -168,28 +171,8 @@ final class MulticastServiceInternals implements ServiceInternals {
 	}
 
 	@Override
-	public boolean wasUntrusted(NodeDownEvent event) {
-		return query((queries) -> queries.wasUntrusted(event));
-	}
-
-	@Override
-	public boolean wasOnUntrustedMachine(NodeDownEvent event) {
-		return this.settings.admitsUntrustedMachines() && wasUntrusted(event);
-	}
-
-	@Override
 	public void requireAllInstances(String setting, Supplier<Optional<String>> problem) {
 		this.requirements.add(setting, problem);
-	}
-
-	@Override
-	public boolean wasVisitor(NodeDownEvent event) {
-		return query((queries) -> queries.wasVisitor(event));
-	}
-
-	@Override
-	public boolean hasRestarted(NodeDownEvent event) {
-		return query((queries) -> queries.hasRestarted(event));
 	}
 
 	@Override

@@ -113,17 +113,18 @@ public interface ServiceInternals {
 	}
 
 	/**
-	 * Return whether a node is down after its leave message or a visit.
+	 * Return why the node of an event went down.
 	 */
-	default boolean hasLeft(NodeName node) {
-		return false;
+	default Departure departureOf(NodeDownEvent event) {
+		return Departure.UNKNOWN;
 	}
 
 	/**
-	 * Return whether a node is down because it failed a probe.
+	 * Return why a node is down, for a caller that may not have its event yet. Only the
+	 * cause is known.
 	 */
-	default boolean wasUnresponsive(NodeName node) {
-		return false;
+	default Departure departureOf(NodeName node) {
+		return Departure.UNKNOWN;
 	}
 
 	/**
@@ -165,20 +166,6 @@ public interface ServiceInternals {
 	}
 
 	/**
-	 * Return whether the node of an event was at no time trusted while it was up.
-	 */
-	default boolean wasUntrusted(NodeDownEvent event) {
-		return false;
-	}
-
-	/**
-	 * Like {@link #wasUntrusted}, but never for a node that a test simulates.
-	 */
-	default boolean wasOnUntrustedMachine(NodeDownEvent event) {
-		return false;
-	}
-
-	/**
 	 * Make the node's first start fail if it would ignore the instances on other
 	 * machines, although the user has not chosen that. If it has started, fail now.
 	 * @param setting the property to report
@@ -186,21 +173,6 @@ public interface ServiceInternals {
 	 * unused
 	 */
 	default void requireAllInstances(String setting, Supplier<Optional<String>> problem) {
-	}
-
-	/**
-	 * Return whether the node of an event was a hidden BEAM node that took no part in the
-	 * cluster, such as an operator's shell.
-	 */
-	default boolean wasVisitor(NodeDownEvent event) {
-		return false;
-	}
-
-	/**
-	 * Return whether the node of an event is linked again, and is another process.
-	 */
-	default boolean hasRestarted(NodeDownEvent event) {
-		return false;
 	}
 
 	/**

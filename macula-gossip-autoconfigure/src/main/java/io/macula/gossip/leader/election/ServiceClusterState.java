@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.support.Departure;
 import io.macula.gossip.support.ServiceInternals;
 
 /**
@@ -57,12 +58,12 @@ record ServiceClusterState(GossipClusterService service, Runnable requestStep) i
 
 	@Override
 	public boolean hasLeft(NodeName node) {
-		return internals().hasLeft(node);
+		return internals().departureOf(node).isOrderly();
 	}
 
 	@Override
 	public boolean isGone(NodeName node) {
-		return hasLeft(node) || internals().wasUnresponsive(node);
+		return internals().departureOf(node).cause() != Departure.Cause.OTHER;
 	}
 
 	@Override

@@ -14,6 +14,7 @@ import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.gate.JobGate;
 import io.macula.gossip.leader.task.TaskRun;
 import io.macula.gossip.reactive.ReactiveMethod;
+import io.macula.gossip.support.Departure;
 import io.macula.gossip.support.LogText;
 import io.macula.gossip.support.ServiceInternals;
 import org.apache.commons.logging.Log;
@@ -104,8 +105,11 @@ public final class JobCalls {
 	 * that this one has left. An untrusted node can have any name and metadata.
 	 */
 	private boolean isForNoLoss(Job job, Caller caller, ProxyMethodInvocation call) {
-		return caller.event() instanceof NodeDownEvent event && (event.getReason() == NodeDownReason.STOPPED
-				|| (event.getSource() != null && ServiceInternals.of(event.getSource()).wasOnUntrustedMachine(event)))
+		return caller.event() instanceof NodeDownEvent event
+				&& (event.getReason() == NodeDownReason.STOPPED
+						|| (event.getSource() != null && ServiceInternals.of(event.getSource())
+							.departureOf(event)
+							.trust() == Departure.Trust.UNTRUSTED_MACHINE))
 				&& (listenedDeparture(job, caller, call) != null || this.jobs.isElectedIn(event.getCluster()));
 	}
 

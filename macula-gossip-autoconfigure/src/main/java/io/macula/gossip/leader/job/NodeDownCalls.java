@@ -162,7 +162,7 @@ final class NodeDownCalls {
 	 */
 	private void reportIfRestarted(Held call) {
 		if (call.down().event() instanceof NodeDownEvent event
-				&& ServiceInternals.of(event.getSource()).hasRestarted(event)) {
+				&& ServiceInternals.of(event.getSource()).departureOf(event).restarted()) {
 			log("Skipped the call of %s for %s, because a new process has that name now. The work of the old process has not been released. Look for it when an instance starts, or remove macula.gossip.node-name so that each process has its own name."
 				.formatted(call.job(), event.getNode().name()), !event.isGraceful());
 		}

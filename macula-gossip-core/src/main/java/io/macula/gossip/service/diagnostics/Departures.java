@@ -2,7 +2,6 @@ package io.macula.gossip.service.diagnostics;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,10 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.WeakHashMap;
 
 import io.macula.gossip.GossipNode;
-import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
@@ -21,6 +18,7 @@ import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.support.DepartedNode;
+import io.macula.gossip.support.Departure;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,14 +49,12 @@ public final class Departures {
 
 	private final WallClock wallClock;
 
-	private final Map<NodeName, Departure> departures = new LinkedHashMap<>();
+	private final Map<NodeName, Entry> departures = new LinkedHashMap<>();
 
 	/**
 	 * The linked nodes whose departure is no loss, unless they announce themselves.
 	 */
 	private final Set<NodeName> visitors = new HashSet<>();
-
-	private final Set<NodeDownEvent> visitorDepartures = Collections.newSetFromMap(new WeakHashMap<>());
 
 	public Departures(WallClock wallClock) {
 		this.wallClock = wallClock;
@@ -72,7 +68,7 @@ public final class Departures {
 	 */
 	public synchronized void linked(NodeName node, boolean visitor) {
 		// A visible BEAM node looks hidden to a hidden node that dials it again
-		Departure last = this.departures.get(node);
+		Entry last = this.departures.get(node);
 		if (visitor && (last == null || last.visitor())) {
 			this.visitors.add(node);
 		}
@@ -90,7 +86,7 @@ public final class Departures {
 		boolean visitor = this.visitors.remove(member.name()) && member.source() == null
 				&& member.published().equals(PublishedMetadata.NONE);
 		this.departures.put(member.name(),
-				new Departure(withoutLargeMetadata(node), reason, graceful, visitor, cause, now, false));
+				new Entry(withoutLargeMetadata(node), reason, graceful, visitor, cause, now, false));
 		if (this.departures.size() > MAX_REMEMBERED) {
 			this.departures.remove(this.departures.keySet().iterator().next());
 		}
@@ -103,16 +99,6 @@ public final class Departures {
 	public synchronized void announced(Member member) {
 		if (find(member.name(), member) == null) {
 			this.departures.computeIfPresent(member.name(), (name, departure) -> departure.asReturned());
-		}
-	}
-
-	/**
-	 * Record the event that reports the last departure of its node.
-	 */
-	public synchronized void published(NodeDownEvent event) {
-		Departure departure = this.departures.get(event.getNode().name());
-		if (departure != null && departure.visitor()) {
-			this.visitorDepartures.add(event);
 		}
 	}
 
@@ -153,38 +139,27 @@ public final class Departures {
 	}
 
 	/**
-	 * Return whether an event is about a hidden BEAM node that was not listed, and has
-	 * neither announced itself nor published metadata.
-	 */
-	public synchronized boolean wasVisitor(NodeDownEvent event) {
-		return this.visitorDepartures.contains(event);
-	}
-
-	/**
 	 * Return why a member went down, or {@code null} if it has announced itself since.
 	 */
 	public @Nullable String cause(Member member) {
-		Departure departure = find(member.name(), member);
+		Entry departure = find(member.name(), member);
 		return (departure != null) ? departure.cause() : null;
 	}
 
 	/**
-	 * Return whether a node went down after its leave message or a visit, and has not
-	 * announced itself since.
+	 * Return how a node's last link ended. An orderly end no longer counts once the node
+	 * has announced itself again.
 	 * @param node the node
 	 * @param member its entry in the table, if it still has one
 	 */
-	public boolean hasLeft(NodeName node, @Nullable Member member) {
-		Departure departure = find(node, member);
-		return departure != null && (departure.graceful() || departure.visitor());
-	}
-
-	/**
-	 * Return whether this node has taken another down for its silence.
-	 */
-	public boolean wasUnresponsive(NodeName node) {
-		Departure departure = find(node, null);
-		return departure != null && departure.reason() == NodeDownReason.UNRESPONSIVE;
+	public Departure.Cause causeOf(NodeName node, @Nullable Member member) {
+		Entry current = find(node, member);
+		if (current != null && (current.visitor() || current.graceful())) {
+			return current.visitor() ? Departure.Cause.END_OF_VISIT : Departure.Cause.LEAVE_MESSAGE;
+		}
+		Entry last = find(node, null);
+		return (last != null && last.reason() == NodeDownReason.UNRESPONSIVE) ? Departure.Cause.SILENCE
+				: Departure.Cause.OTHER;
 	}
 
 	/**
@@ -194,7 +169,7 @@ public final class Departures {
 	 * @param member its entry in the table, if it still has one
 	 */
 	public @Nullable String explain(NodeName node, @Nullable Member member) {
-		Departure departure = find(node, member);
+		Entry departure = find(node, member);
 		if (departure == null) {
 			return null;
 		}
@@ -213,18 +188,18 @@ public final class Departures {
 				departure.cause(), causes);
 	}
 
-	private synchronized @Nullable Departure find(NodeName node, @Nullable Member member) {
-		Departure departure = this.departures.get(node);
+	private synchronized @Nullable Entry find(NodeName node, @Nullable Member member) {
+		Entry departure = this.departures.get(node);
 		boolean back = departure != null && member != null
 				&& (member.state() != NodeState.DISCOVERED || member.lastHeardAt() - departure.at() > IN_FLIGHT_NANOS);
 		return back ? null : departure;
 	}
 
-	private record Departure(GossipNode node, NodeDownReason reason, boolean graceful, boolean visitor, String cause,
+	private record Entry(GossipNode node, NodeDownReason reason, boolean graceful, boolean visitor, String cause,
 			long at, boolean returned) {
 
-		Departure asReturned() {
-			return new Departure(this.node, this.reason, this.graceful, this.visitor, this.cause, this.at, true);
+		Entry asReturned() {
+			return new Entry(this.node, this.reason, this.graceful, this.visitor, this.cause, this.at, true);
 		}
 
 	}

@@ -16,6 +16,7 @@ import io.macula.gossip.service.diagnostics.Explanation;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import io.macula.gossip.service.diagnostics.Registration;
 import io.macula.gossip.service.loop.GossipLoop;
+import io.macula.gossip.support.Departure;
 
 /**
  * Runs the effects of the gossip loop: it publishes events, and drives the links and the
@@ -90,7 +91,7 @@ final class SessionEffects implements GossipLoop.Owner {
 	@Override
 	public void up(Member member) {
 		this.state.departures().up(member.name());
-		this.state.incarnations().up(member.name(), this.session.links().incarnation(member.name()));
+		this.state.downEvents().up(member.name(), this.session.links().incarnation(member.name()));
 		this.session.queries().nodeUp();
 		this.state.trusted().put(this.state.toNode(member));
 		this.session.links().up(member, this.session.loop().view());
@@ -112,13 +113,17 @@ final class SessionEffects implements GossipLoop.Owner {
 		this.session.links().down(member.name(), cause);
 		this.state.reporting().publish((service) -> {
 			NodeDownEvent event = new NodeDownEvent(service, this.state.toNode(member), reason, graceful);
-			this.state.incarnations().down(event);
-			this.state.departures().published(event);
-			if (!trusted) {
-				this.state.trusted().untrustedDeparture(event);
-			}
+			this.state.downEvents().down(event, this.state.departures().causeOf(member.name(), null), trust(trusted));
 			return event;
 		});
+	}
+
+	private Departure.Trust trust(boolean trusted) {
+		if (trusted) {
+			return Departure.Trust.TRUSTED;
+		}
+		return this.state.settings().admitsUntrustedMachines() ? Departure.Trust.UNTRUSTED_MACHINE
+				: Departure.Trust.UNTRUSTED;
 	}
 
 	@Override

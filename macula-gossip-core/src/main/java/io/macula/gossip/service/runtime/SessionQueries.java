@@ -21,6 +21,7 @@ import io.macula.gossip.service.linking.Links;
 import io.macula.gossip.service.loop.GossipLoop;
 import io.macula.gossip.service.peers.Peers;
 import io.macula.gossip.support.DepartedNode;
+import io.macula.gossip.support.Departure;
 import io.macula.gossip.support.JoinWindow;
 
 /**
@@ -156,30 +157,17 @@ public final class SessionQueries {
 		return this.state.diagnosis().failures(this.state.settings().transport().nanoTime()).isEmpty();
 	}
 
-	public boolean hasLeft(NodeName node) {
-		return this.state.departures().hasLeft(node, this.loop.view().member(node));
-	}
-
-	public boolean wasUnresponsive(NodeName node) {
-		return this.state.departures().wasUnresponsive(node);
+	public Departure departureOf(NodeName node) {
+		return new Departure(this.state.departures().causeOf(node, this.loop.view().member(node)),
+				Departure.Trust.TRUSTED, false);
 	}
 
 	public List<DepartedNode> departures() {
 		return this.state.departures().list();
 	}
 
-	public boolean wasUntrusted(NodeDownEvent event) {
-		return this.state.trusted().isUntrustedDeparture(event);
-	}
-
-	public boolean wasVisitor(NodeDownEvent event) {
-		return this.state.departures().wasVisitor(event);
-	}
-
-	public boolean hasRestarted(NodeDownEvent event) {
-		long before = this.state.incarnations().of(event);
-		long now = this.links.incarnation(event.getNode().name());
-		return before != 0 && now != 0 && before != now;
+	public Departure departureOf(NodeDownEvent event) {
+		return this.state.downEvents().departureOf(event, this.links.incarnation(event.getNode().name()));
 	}
 
 	void nodeUp() {

@@ -21,21 +21,20 @@ import io.macula.gossip.service.diagnostics.WallClock;
  * @param wallClock converts monotonic times
  * @param trusted the trusted nodes
  * @param departures why nodes went down
- * @param incarnations which processes went down
+ * @param downEvents what the events of those departures stand for
  * @param refusals the refused announcements
  * @param diagnosis the problems of this node
  * @param outage notices that multicast has stopped
  */
 record SessionState(GossipSettings settings, Reporting reporting, WallClock wallClock, TrustedNodes trusted,
-		Departures departures, Incarnations incarnations, Refusals refusals, Diagnosis diagnosis,
-		MulticastOutage outage) {
+		Departures departures, DownEvents downEvents, Refusals refusals, Diagnosis diagnosis, MulticastOutage outage) {
 
 	static SessionState create(GossipSettings settings, NodeName self, Reporting reporting, LocalState local,
 			long now) {
 		WallClock wallClock = new WallClock(settings.collaborators().clock(), settings.transport()::nanoTime);
 		Refusals refusals = new Refusals(settings.cluster(), reporting.warnings(), wallClock);
 		TrustedNodes trusted = new TrustedNodes(settings, self, local, reporting.logger());
-		return new SessionState(settings, reporting, wallClock, trusted, new Departures(wallClock), new Incarnations(),
+		return new SessionState(settings, reporting, wallClock, trusted, new Departures(wallClock), new DownEvents(),
 				refusals, new Diagnosis(settings, refusals, now), new MulticastOutage(settings, trusted::isLocal));
 	}
 

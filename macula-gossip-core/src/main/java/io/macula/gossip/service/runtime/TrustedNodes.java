@@ -3,20 +3,17 @@ package io.macula.gossip.service.runtime;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.macula.gossip.GossipNode;
-import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.net.IpLiteral;
 import io.macula.gossip.service.config.GossipSettings;
@@ -53,9 +50,6 @@ final class TrustedNodes {
 
 	/** Their trust must outlast the loss of a local address. */
 	private final Set<NodeName> trustedOnce = ConcurrentHashMap.newKeySet();
-
-	private final Set<NodeDownEvent> untrustedDepartures = Collections
-		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
 	private final AtomicLong changes = new AtomicLong();
 
@@ -151,14 +145,6 @@ final class TrustedNodes {
 	 */
 	boolean isListed(NodeName node) {
 		return this.listed.contains(node);
-	}
-
-	void untrustedDeparture(NodeDownEvent event) {
-		this.untrustedDepartures.add(event);
-	}
-
-	boolean isUntrustedDeparture(NodeDownEvent event) {
-		return this.untrustedDepartures.contains(event);
 	}
 
 	void localStateChanged() {
