@@ -1,5 +1,6 @@
 package io.macula.gossip.broadcast;
 
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -16,7 +17,15 @@ import java.util.List;
  */
 record Batch(long stream, long confirmed, long last, List<Entry> entries, long earlierAge) {
 
+	/**
+	 * The age of no item.
+	 */
 	static final long NONE = -1;
+
+	/**
+	 * How long a receiver whose queue is full waits for room for one batch.
+	 */
+	static final Duration ROOM_TIMEOUT = Duration.ofSeconds(1);
 
 	Batch(long stream, long confirmed, long last, List<Entry> entries) {
 		this(stream, confirmed, last, entries, NONE);

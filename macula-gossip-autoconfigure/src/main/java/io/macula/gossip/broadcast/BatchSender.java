@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchSender {
 
-	private static final Log logger = LogFactory.getLog(Broadcast.class);
+	private static final Log logger = LogFactory.getLog(Channel.LOGGER);
 
 	private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(4);
 
@@ -63,7 +63,7 @@ final class BatchSender {
 	CompletableFuture<@Nullable Term> call(NodeName node, ReceiverKind kind, PackedBatch batch, int unconfirmed) {
 		try {
 			return OwnCalls.call(this.cluster, node, this.process, this.format.write(batch, kind), Term.class,
-					RESPONSE_TIMEOUT.plus(Inbox.ROOM_TIMEOUT.multipliedBy(unconfirmed)));
+					RESPONSE_TIMEOUT.plus(Batch.ROOM_TIMEOUT.multipliedBy(unconfirmed)));
 		}
 		catch (Throwable ex) {
 			report(ex);

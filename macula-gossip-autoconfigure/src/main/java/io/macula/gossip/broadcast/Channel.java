@@ -22,6 +22,16 @@ public enum Channel {
 	 */
 	BUS;
 
+	/**
+	 * The logger of all channels.
+	 */
+	public static final String LOGGER = "io.macula.gossip.broadcast.Broadcast";
+
+	/**
+	 * What the queue of one sender or receiver holds.
+	 */
+	public static final int MAX_QUEUE_BYTES = 8 * 1024 * 1024;
+
 	public String label() {
 		return name().toLowerCase(Locale.ROOT);
 	}

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 import io.macula.gossip.GossipClusterService;
@@ -31,8 +32,8 @@ public final class EventOrder {
 
 	private volatile Announced announced = new Announced(0, List.of());
 
-	EventOrder(GossipClusterService cluster, SendQueue queue, LongSupplier arrival) {
-		this.queue = queue;
+	EventOrder(GossipClusterService cluster, ChannelTimer timer, Statistics statistics, LongSupplier arrival) {
+		this.queue = new SendQueue(timer, statistics);
 		this.arrival = arrival;
 		this.cluster = cluster;
 	}
@@ -76,24 +77,23 @@ public final class EventOrder {
 	 * Offer an item, with the position of the evictions if no earlier item has told it to
 	 * the same nodes.
 	 */
-	void offer(Item item, Audience audience, Consumer<Item> outboxes) {
+	<T> T offer(Item item, Audience audience, Function<Item, T> outboxes) {
 		Evictions evictions = this.evictions;
 		if (evictions == null || evictions.count() == 0 || !audience.includes(evictions.audience().application())) {
-			outboxes.accept(item);
-			return;
+			return outboxes.apply(item);
 		}
 		List<GossipNode> nodes = this.cluster.getTrustedNodes();
 		Announced before = this.announced;
 		if (before.count() == evictions.count() && before.nodes() == nodes) {
-			outboxes.accept(item);
-			return;
+			return outboxes.apply(item);
 		}
 		Position position = evictions.position();
 		Map<String, String> headers = new HashMap<>(item.headers());
 		headers.put(HEADER, position.text());
-		outboxes.accept(new Item(item.name(), item.payload(), headers));
+		T result = outboxes.apply(new Item(item.name(), item.payload(), headers));
 		// Only now, or another thread's item could go first without the position
 		this.announced = new Announced(position.count(), nodes);
+		return result;
 	}
 
 	/**

@@ -38,7 +38,7 @@ final class HeldItems {
 	 * @return {@code false} if it does not fit
 	 */
 	boolean add(PackedItem item, Audience audience, Receipt receipt, boolean keepOpen) {
-		if (!this.dropped.isEmpty() || this.bytes + item.size() > Outbox.MAX_BYTES) {
+		if (!this.dropped.isEmpty() || this.bytes + item.size() > Channel.MAX_QUEUE_BYTES) {
 			this.dropped.merge(audience, 1L, Long::sum);
 			return false;
 		}

@@ -1,6 +1,5 @@
 package io.macula.gossip.broadcast;
 
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -27,13 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Inbox {
 
-	private static final Log logger = LogFactory.getLog(Broadcast.class);
-
-	static final int MAX_BYTES = 8 * 1024 * 1024;
+	private static final Log logger = LogFactory.getLog(Channel.LOGGER);
 
 	private static final int MAX_SENDERS = 4096;
-
-	static final Duration ROOM_TIMEOUT = Duration.ofSeconds(1);
 
 	private final Receiver receiver;
 
@@ -89,7 +84,7 @@ final class Inbox {
 	int accept(NodeName node, Batch batch) throws InterruptedException {
 		long now = System.nanoTime();
 		Sender sender = begin(node, batch, now);
-		long deadline = now + ROOM_TIMEOUT.toNanos();
+		long deadline = now + Batch.ROOM_TIMEOUT.toNanos();
 		int accepted = 0;
 		while (accepted < batch.entries().size()) {
 			Batch.Entry entry = batch.entries().get(accepted);
@@ -245,7 +240,7 @@ final class Inbox {
 	}
 
 	private static boolean fits(long queued, long size) {
-		return queued + size <= MAX_BYTES;
+		return queued + size <= Channel.MAX_QUEUE_BYTES;
 	}
 
 	/**
@@ -259,7 +254,7 @@ final class Inbox {
 	 * After a timeout, nobody waits again until the receiver has made progress.
 	 */
 	private boolean awaitRoom(int size, long deadline) throws InterruptedException {
-		if (size > MAX_BYTES || this.blockedAt == this.queue.consumed()) {
+		if (size > Channel.MAX_QUEUE_BYTES || this.blockedAt == this.queue.consumed()) {
 			return false;
 		}
 		boolean room = this.queue.await(() -> hasRoom(size), deadline);

@@ -22,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Outbox {
 
-	static final int MAX_BYTES = 8 * 1024 * 1024;
-
 	/**
 	 * The first delay before a loss is reported again.
 	 */
@@ -118,7 +116,7 @@ final class Outbox {
 	 */
 	synchronized boolean offer(PackedItem item, Receipt receipt) {
 		this.last++;
-		if (this.queuedBytes + item.size() > MAX_BYTES) {
+		if (this.queuedBytes + item.size() > Channel.MAX_QUEUE_BYTES) {
 			return false;
 		}
 		this.queuedBytes += item.size();

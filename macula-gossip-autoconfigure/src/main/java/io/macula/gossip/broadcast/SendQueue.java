@@ -28,9 +28,9 @@ final class SendQueue {
 	/**
 	 * An outbox must have room for all of it at once.
 	 */
-	static final int MAX_BYTES = Outbox.MAX_BYTES / 2;
+	static final int MAX_BYTES = Channel.MAX_QUEUE_BYTES / 2;
 
-	private static final Log logger = LogFactory.getLog(Broadcast.class);
+	private static final Log logger = LogFactory.getLog(Channel.LOGGER);
 
 	private static final Duration MAX_DEFERRAL = Duration.ofSeconds(1);
 

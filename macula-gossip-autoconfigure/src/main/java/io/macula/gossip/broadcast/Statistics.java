@@ -20,7 +20,7 @@ import org.apache.commons.logging.LogFactory;
  */
 public final class Statistics {
 
-	private static final Log logger = LogFactory.getLog(Broadcast.class);
+	private static final Log logger = LogFactory.getLog(Channel.LOGGER);
 
 	private static final int MAX_LIMITATIONS = 64;
 
