@@ -21,7 +21,7 @@ import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import io.macula.gossip.autoconfigure.scan.PackageScan;
 import io.macula.gossip.distribution.LinkLayer;
-import io.macula.gossip.support.OptionalClass;
+import io.macula.gossip.support.context.OptionalClass;
 import io.macula.gossip.testing.Project;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,13 +43,15 @@ class ArchitectureTests {
 			"autoconfigure", "autoconfigure.check", "autoconfigure.lifecycle", "autoconfigure.metadata",
 			"autoconfigure.condition", "autoconfigure.binding", "autoconfigure.handler", "autoconfigure.scan",
 			"actuate", "beam", "grpc", "cloud", "cache.annotation", "cache.direct", "cache.eviction", "cache.marks",
-			"cache.coverage", "cache.store", "cache.key", "cache", "bus", "leader.election", "leader.job",
-			"leader.task", "leader.gate", "leader", "event", "hazelcast", "broadcast", "reactive", "service",
-			"service.runtime", "service.linking", "service.loop", "service.dispatch", "service.diagnostics",
-			"service.config", "service.peers", "transport", "multicast", "distribution.node", "distribution.process",
-			"distribution.link", "distribution", "distribution.tls", "distribution.frame", "distribution.epmd",
-			"distribution.handshake", "membership", "announcement", "json", "message", "etf", "support", "net",
-			"concurrent");
+			"cache.coverage", "cache.store", "cache.key", "cache", "bus", "leader.runner", "leader.election",
+			"leader.report", "leader.proxy", "leader.job", "leader.task", "leader.gate", "leader", "event", "hazelcast",
+			"broadcast", "broadcast.order", "broadcast.send", "broadcast.receive", "broadcast.wire",
+			"broadcast.channel", "reactive", "service", "service.runtime", "service.linking", "service.loop",
+			"service.dispatch", "service.diagnostics", "service.config", "service.peers", "transport", "multicast",
+			"distribution.node", "distribution.process", "distribution.link", "distribution", "distribution.tls",
+			"distribution.frame", "distribution.epmd", "distribution.handshake", "membership", "announcement",
+			"json.jackson2", "json.jackson3", "json", "message", "etf", "support", "support.conversion",
+			"support.context", "support.logging", "net", "concurrent");
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())
@@ -169,7 +171,7 @@ class ArchitectureTests {
 			.should()
 			.dependOnClassesThat(JavaClass.Predicates.resideInAPackage(ROOT + ".*..")
 				.and(JavaClass.Predicates.resideOutsideOfPackages(ROOT + ".cloud..", ROOT + ".net..",
-						ROOT + ".concurrent", ROOT + ".support"))));
+						ROOT + ".concurrent", ROOT + ".support.."))));
 	}
 
 	@Test
@@ -184,7 +186,7 @@ class ArchitectureTests {
 			.dependOnClassesThat(JavaClass.Predicates.resideInAPackage(ROOT + ".*..")
 				.and(JavaClass.Predicates.resideOutsideOfPackages(integrations))
 				.and(JavaClass.Predicates.resideOutsideOfPackages(ROOT + ".etf", ROOT + ".concurrent",
-						ROOT + ".reactive", ROOT + ".json", ROOT + ".support"))));
+						ROOT + ".reactive", ROOT + ".json..", ROOT + ".support.."))));
 	}
 
 	@Test

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.broadcast.Broadcast;
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.broadcast.channel.Statistics;
 import io.macula.gossip.support.Mocks;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;

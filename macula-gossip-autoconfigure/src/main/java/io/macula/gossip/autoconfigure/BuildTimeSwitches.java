@@ -8,9 +8,9 @@ import javax.lang.model.element.Modifier;
 
 import io.macula.gossip.Internal;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
-import io.macula.gossip.leader.job.LeaderOnlyPostProcessor;
-import io.macula.gossip.support.Advisory;
+import io.macula.gossip.leader.proxy.LeaderOnlyPostProcessor;
 import io.macula.gossip.support.Standalone;
+import io.macula.gossip.support.logging.Advisory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

@@ -10,9 +10,9 @@ import io.macula.gossip.autoconfigure.check.NoWebServerAdvice;
 import io.macula.gossip.autoconfigure.check.PreferredNetworkCheck;
 import io.macula.gossip.autoconfigure.check.StandaloneCheck;
 import io.macula.gossip.service.DistinctClusters;
-import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.support.WarningSource;
+import io.macula.gossip.support.logging.Advisory;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;

@@ -6,7 +6,7 @@ import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.condition.OnGossipEnabled;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeansRegistrar;
-import io.macula.gossip.json.Jackson2MessageConverter;
+import io.macula.gossip.json.jackson2.JacksonMessageConverter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -33,8 +33,8 @@ public final class GossipJackson2AutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(GossipMessageConverter.class)
-	Jackson2MessageConverter gossipJackson2MessageConverter(ObjectProvider<ObjectMapper> mapper, LateBeans lateBeans) {
-		return Jackson2MessageConverter.of(lateBeans.<@Nullable ObjectMapper>mapper(mapper::getIfUnique));
+	JacksonMessageConverter gossipJackson2MessageConverter(ObjectProvider<ObjectMapper> mapper, LateBeans lateBeans) {
+		return JacksonMessageConverter.of(lateBeans.<@Nullable ObjectMapper>mapper(mapper::getIfUnique));
 	}
 
 	static class Jackson2Preferred extends AnyNestedCondition {

@@ -9,9 +9,9 @@ import io.macula.gossip.actuate.GossipMetrics;
 import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.leader.Leadership;
-import io.macula.gossip.leader.election.GossipLeadership;
-import io.macula.gossip.leader.job.JobRuns;
-import io.macula.gossip.leader.job.LeaderOnlyPostProcessor;
+import io.macula.gossip.leader.job.RunCounters;
+import io.macula.gossip.leader.proxy.LeaderOnlyPostProcessor;
+import io.macula.gossip.leader.runner.GossipLeadership;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -76,8 +76,8 @@ public final class GossipMetricsAutoConfiguration {
 	@Bean
 	MeterBinder gossipLeaderRunMetrics(ObjectProvider<LeaderOnlyPostProcessor> jobs,
 			ObjectProvider<GossipClusterService> cluster) {
-		Map<String, ToDoubleFunction<JobRuns>> outcomes = Map.of("success", JobRuns::successes, "failure",
-				JobRuns::failures);
+		Map<String, ToDoubleFunction<RunCounters>> outcomes = Map.of("success", RunCounters::successes, "failure",
+				RunCounters::failures);
 		return (registry) -> jobs.ifUnique((found) -> cluster.ifUnique((service) -> found.observeRuns((runs) -> outcomes
 			.forEach((outcome, count) -> FunctionCounter.builder("macula.gossip.leader.runs", runs, count)
 				.description("Runs of @LeaderOnly methods on this instance")

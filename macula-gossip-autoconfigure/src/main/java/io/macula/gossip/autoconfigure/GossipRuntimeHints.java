@@ -3,7 +3,7 @@ package io.macula.gossip.autoconfigure;
 import java.util.List;
 
 import io.macula.gossip.concurrent.IsolatedThreads;
-import io.macula.gossip.support.OptionalClass;
+import io.macula.gossip.support.context.OptionalClass;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.ExecutableMode;

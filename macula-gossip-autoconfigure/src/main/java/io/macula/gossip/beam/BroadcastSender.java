@@ -10,7 +10,7 @@ import java.util.Set;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.broadcast.channel.Statistics;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.support.JoinProgress;
 import io.macula.gossip.support.Standalone;

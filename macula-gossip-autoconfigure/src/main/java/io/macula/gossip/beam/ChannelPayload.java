@@ -10,7 +10,7 @@ import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 
 import org.springframework.util.Assert;
 

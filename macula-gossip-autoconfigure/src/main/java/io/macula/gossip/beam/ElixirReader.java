@@ -26,7 +26,7 @@ import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.message.Conversion;
 import io.macula.gossip.message.ErlangForms;
 import io.macula.gossip.message.TreeConverter;
-import io.macula.gossip.support.DeferredConverter;
+import io.macula.gossip.support.conversion.DeferredConverter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;

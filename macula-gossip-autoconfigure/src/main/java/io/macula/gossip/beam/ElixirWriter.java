@@ -20,8 +20,8 @@ import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.message.ErlangForms;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.TreeConverter;
-import io.macula.gossip.support.DeferredConverter;
-import io.macula.gossip.support.MissingHints;
+import io.macula.gossip.support.conversion.DeferredConverter;
+import io.macula.gossip.support.conversion.MissingHints;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;

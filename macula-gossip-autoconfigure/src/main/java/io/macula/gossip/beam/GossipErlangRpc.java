@@ -27,8 +27,8 @@ import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.support.JoinProgress;
-import io.macula.gossip.support.LogText;
 import io.macula.gossip.support.Standalone;
+import io.macula.gossip.support.logging.LogText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ParameterizedTypeReference;

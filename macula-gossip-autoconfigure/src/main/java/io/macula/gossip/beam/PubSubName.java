@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.macula.gossip.GossipConfigurationException;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 
 /**
  * The name of a Phoenix.PubSub, which determines the names of its {@code pg} groups.

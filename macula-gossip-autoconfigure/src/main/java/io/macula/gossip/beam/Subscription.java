@@ -7,13 +7,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.broadcast.channel.Statistics;
 import io.macula.gossip.concurrent.LogThrottle;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.SerialQueue;
 import io.macula.gossip.concurrent.SizedBacklog;
 import io.macula.gossip.etf.Term;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

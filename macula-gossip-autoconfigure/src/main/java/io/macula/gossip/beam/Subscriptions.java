@@ -6,8 +6,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.macula.gossip.GossipMessage;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.broadcast.SenderTrust;
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.broadcast.channel.Statistics;
+import io.macula.gossip.broadcast.receive.SenderTrust;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;

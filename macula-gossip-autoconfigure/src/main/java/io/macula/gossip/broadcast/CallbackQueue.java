@@ -8,6 +8,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
+import io.macula.gossip.broadcast.channel.Channel;
+import io.macula.gossip.broadcast.channel.ChannelTimer;
+import io.macula.gossip.broadcast.channel.Statistics;
 import io.macula.gossip.concurrent.OwnedThreads;
 import org.jspecify.annotations.Nullable;
 

@@ -8,15 +8,15 @@ import java.util.function.Supplier;
 
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.Internal;
-import io.macula.gossip.broadcast.Audience;
 import io.macula.gossip.broadcast.Broadcast;
-import io.macula.gossip.broadcast.Item;
-import io.macula.gossip.broadcast.Receipt;
-import io.macula.gossip.broadcast.Transactions;
-import io.macula.gossip.support.CheckingConverter;
-import io.macula.gossip.support.DeferredConverter;
-import io.macula.gossip.support.LogText;
-import io.macula.gossip.support.MissingHints;
+import io.macula.gossip.broadcast.channel.Audience;
+import io.macula.gossip.broadcast.channel.Item;
+import io.macula.gossip.broadcast.order.Transactions;
+import io.macula.gossip.broadcast.send.Receipt;
+import io.macula.gossip.support.conversion.CheckingConverter;
+import io.macula.gossip.support.conversion.DeferredConverter;
+import io.macula.gossip.support.conversion.MissingHints;
+import io.macula.gossip.support.logging.LogText;
 import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
 

@@ -6,12 +6,12 @@ import java.util.Objects;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Broadcast;
-import io.macula.gossip.broadcast.EventOrder;
-import io.macula.gossip.broadcast.Item;
-import io.macula.gossip.broadcast.Receiver;
-import io.macula.gossip.broadcast.Statistics;
-import io.macula.gossip.support.DeferredConverter;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.broadcast.channel.Item;
+import io.macula.gossip.broadcast.channel.Statistics;
+import io.macula.gossip.broadcast.order.EventOrder;
+import io.macula.gossip.broadcast.receive.Receiver;
+import io.macula.gossip.support.conversion.DeferredConverter;
+import io.macula.gossip.support.logging.LogText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationEventPublisher;

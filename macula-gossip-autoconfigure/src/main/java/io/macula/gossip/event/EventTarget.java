@@ -1,6 +1,6 @@
 package io.macula.gossip.event;
 
-import io.macula.gossip.broadcast.Audience;
+import io.macula.gossip.broadcast.channel.Audience;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;

@@ -10,7 +10,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessage;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.broadcast.Audience;
+import io.macula.gossip.broadcast.channel.Audience;
 import io.macula.gossip.support.JoinProgress;
 import io.macula.gossip.support.Mocks;
 import org.jspecify.annotations.Nullable;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * set or the keys of maps. Their hash codes are not known earlier, because they are those
  * of the declared type. Not thread-safe.
  */
-final class CollisionGuard {
+public final class CollisionGuard {
 
 	private final Map<Integer, Integer> counts = new HashMap<>();
 
@@ -29,14 +29,14 @@ final class CollisionGuard {
 	/**
 	 * Return whether keys of a declared type may be unsortable.
 	 */
-	static boolean isNeeded(Class<?> key) {
+	public static boolean isNeeded(Class<?> key) {
 		return !key.isEnum() && !Keys.isSortable(key);
 	}
 
 	/**
 	 * Return whether a collection is a set of the JDK that hashes its members.
 	 */
-	static boolean isHashed(Class<?> collection) {
+	public static boolean isHashed(Class<?> collection) {
 		return Set.class.isAssignableFrom(collection) && !SortedSet.class.isAssignableFrom(collection)
 				&& collection.getName().startsWith("java.util.");
 	}
@@ -45,14 +45,14 @@ final class CollisionGuard {
 	 * Return a view through which to fill a set.
 	 */
 	@SuppressWarnings("unchecked")
-	static Object around(Object set) {
+	public static Object around(Object set) {
 		return new GuardedSet((Collection<@Nullable Object>) set);
 	}
 
 	/**
 	 * Count a map's key, unless its name was in an earlier map.
 	 */
-	void read(String name, @Nullable Object key) {
+	public void read(String name, @Nullable Object key) {
 		if (this.names.add(name)) {
 			added(key, this.names.size());
 		}

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * such as {@code SSS'Z'} would read ISO text in its own zone. Types of {@code java.sql}
  * are compared by name, because that module is optional.
  */
-final class DateForms {
+public final class DateForms {
 
 	private static final String SQL_DATE = "java.sql.Date";
 
@@ -56,14 +56,14 @@ final class DateForms {
 	private DateForms() {
 	}
 
-	static boolean isSql(Class<?> type) {
+	public static boolean isSql(Class<?> type) {
 		return type.getName().equals(SQL_DATE) || type.getName().equals(TIMESTAMP);
 	}
 
 	/**
 	 * Return whether an annotation chooses the form.
 	 */
-	static boolean isChosen(JsonFormat.@Nullable Value format) {
+	public static boolean isChosen(JsonFormat.@Nullable Value format) {
 		return format != null && (format.hasPattern() || format.hasShape());
 	}
 
@@ -71,7 +71,7 @@ final class DateForms {
 	 * Return whether the application reads epoch milliseconds, which a deserializer of
 	 * its own may not.
 	 */
-	static boolean readsMillis(JacksonFunction<String, @Nullable Object> read) {
+	public static boolean readsMillis(JacksonFunction<String, @Nullable Object> read) {
 		try {
 			Object value = read.apply(Long.toString(PROBE));
 			return value != null && date(value).getTime() == PROBE;
@@ -81,21 +81,21 @@ final class DateForms {
 		}
 	}
 
-	static Date date(Object value) {
+	public static Date date(Object value) {
 		return (value instanceof Calendar calendar) ? calendar.getTime() : (Date) value;
 	}
 
 	/**
 	 * Return whether a date is more precise than milliseconds.
 	 */
-	static boolean hasNanos(Date date) {
+	public static boolean hasNanos(Date date) {
 		return date.getClass().getName().equals(TIMESTAMP) && date.toInstant().getNano() % NANOS_PER_MILLI != 0;
 	}
 
 	/**
 	 * Return text that Jackson's own format reads to the millisecond.
 	 */
-	static String text(Date date) {
+	public static String text(Date date) {
 		return localText(date) + UTC;
 	}
 
@@ -103,7 +103,7 @@ final class DateForms {
 	 * Return text that the application's format reads to the millisecond.
 	 * @throws IllegalArgumentException if there is none
 	 */
-	static String text(Date date, DateFormat shared) {
+	public static String text(Date date, DateFormat shared) {
 		DateFormat format = (DateFormat) shared.clone();
 		String local = localText(date);
 		return Stream.of(format.format(date), local + UTC, local + UTC_WITH_SECONDS)
@@ -133,7 +133,7 @@ final class DateForms {
 	 * @param standard whether the mapper has Jackson's own format
 	 * @return the value, or {@code null} if Jackson should read it
 	 */
-	static @Nullable Object readSql(Class<?> type, String text, boolean standard) {
+	public static @Nullable Object readSql(Class<?> type, String text, boolean standard) {
 		try {
 			if (type.getName().equals(TIMESTAMP)) {
 				return NANO_TEXT.matcher(text).matches() ? Timestamp.from(OffsetDateTime.parse(text).toInstant())

@@ -17,9 +17,9 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules that {@code ExactValues} and {@code Jackson2ExactValues} share.
+ * The rules that {@code ExactValues} and {@code ExactValues} share.
  */
-final class ExactForms {
+public final class ExactForms {
 
 	/** A double keeps any number of up to this many digits. */
 	private static final int SAFE_DIGITS = 15;
@@ -47,7 +47,8 @@ final class ExactForms {
 	 * Give features their known values. That includes those of a later Jackson, which get
 	 * its default.
 	 */
-	static <F extends Enum<F>> void reset(F[] features, Predicate<F> byDefault, BiConsumer<F, Boolean> configure) {
+	public static <F extends Enum<F>> void reset(F[] features, Predicate<F> byDefault,
+			BiConsumer<F, Boolean> configure) {
 		for (F feature : features) {
 			if (!OWN_FEATURES.matcher(feature.name()).matches()) {
 				configure.accept(feature, byDefault.test(feature) && !DISABLED_FEATURES.contains(feature.name()));
@@ -58,14 +59,14 @@ final class ExactForms {
 	/**
 	 * Give an {@code Instant}'s pattern the mapper's zone, which no other time moves to.
 	 */
-	static JsonFormat.Value inZone(JsonFormat.@Nullable Value format, TimeZone zone) {
+	public static JsonFormat.Value inZone(JsonFormat.@Nullable Value format, TimeZone zone) {
 		return JsonFormat.Value.empty().withTimeZone(zone).withOverrides(format);
 	}
 
 	/**
 	 * Find an enum constant by its name or label, as Jackson 2 and 3 write them.
 	 */
-	static @Nullable Object constant(Class<?> type, String text) {
+	public static @Nullable Object constant(Class<?> type, String text) {
 		List<?> found = type.isEnum() ? Stream.of(type.getEnumConstants())
 			.filter((each) -> ((Enum<?>) each).name().equals(text) || text.equals(each.toString()))
 			.toList() : List.of();
@@ -76,7 +77,7 @@ final class ExactForms {
 	 * Read a number as a double, unless that loses digits. JDKs print some doubles
 	 * differently.
 	 */
-	static Number number(String text) {
+	public static Number number(String text) {
 		double rounded = Double.parseDouble(text);
 		if (text.length() <= SAFE_DIGITS && Double.isFinite(rounded) && Math.abs(rounded) >= Double.MIN_NORMAL) {
 			return rounded;
@@ -98,7 +99,7 @@ final class ExactForms {
 	/**
 	 * Give a time the mapper's region if that leaves its offset as it is.
 	 */
-	static @Nullable Object inRegion(@Nullable Object value, TimeZone zone) {
+	public static @Nullable Object inRegion(@Nullable Object value, TimeZone zone) {
 		if (value instanceof ZonedDateTime time && time.getZone() instanceof ZoneOffset) {
 			ZonedDateTime regional = time.withZoneSameInstant(zone.toZoneId());
 			return regional.getOffset().equals(time.getOffset()) ? regional : time;

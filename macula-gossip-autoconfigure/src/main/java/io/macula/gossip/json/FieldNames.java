@@ -26,7 +26,7 @@ import org.springframework.util.StringUtils;
 /**
  * The JSON field names that each Java type accepts. Thread-safe.
  */
-final class FieldNames {
+public final class FieldNames {
 
 	private static final Pattern WORD_START = Pattern.compile("(?<=[^A-Z_])(?=[A-Z])");
 
@@ -56,7 +56,7 @@ final class FieldNames {
 	 * @param member a field or an accessor, or what declares a parameter
 	 * @param parameter the index of the parameter, or -1
 	 */
-	static List<String> spellings(@Nullable Member member, int parameter) {
+	public static List<String> spellings(@Nullable Member member, int parameter) {
 		String name = javaName(member, parameter);
 		// Lombok's getter for "boolean isPaid" makes Jackson write "paid"
 		if (parameter >= 0 && member instanceof Executable executable
@@ -97,7 +97,7 @@ final class FieldNames {
 	/**
 	 * Record the names of a type that is read field by field.
 	 */
-	void register(Class<?> type, Collection<String> names) {
+	public void register(Class<?> type, Collection<String> names) {
 		if (!names.isEmpty()) {
 			Set<String> set = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 			set.addAll(names);
@@ -109,7 +109,7 @@ final class FieldNames {
 	 * Return whether only a parser can tell if a value was read from any field. A sender
 	 * writes each value of a type with the same first field, so that is rare.
 	 */
-	boolean needsParsing(Object value, byte[] json) {
+	public boolean needsParsing(Object value, byte[] json) {
 		if (!this.accepted.containsKey(value.getClass())) {
 			return false;
 		}
@@ -123,7 +123,7 @@ final class FieldNames {
 	 * @param field the first that the value accepts, or else the last; {@code null} if
 	 * there is none
 	 */
-	@Nullable Object checkedAt(Object value, @Nullable String field) {
+	public @Nullable Object checkedAt(Object value, @Nullable String field) {
 		if (field != null) {
 			checked(value, List.of(field));
 			this.knownStarts.put(value.getClass(), ("{\"" + field + "\":").getBytes(StandardCharsets.UTF_8));
@@ -134,7 +134,7 @@ final class FieldNames {
 	/**
 	 * Return whether a value's type has a field, or is not read field by field.
 	 */
-	boolean accepts(@Nullable Object value, @Nullable Object field) {
+	public boolean accepts(@Nullable Object value, @Nullable Object field) {
 		Set<String> names = (value != null) ? this.accepted.get(value.getClass()) : null;
 		return names == null || (field instanceof String && names.contains(field));
 	}
@@ -143,7 +143,7 @@ final class FieldNames {
 	 * Check that a value was read from at least one of the given fields, if there are
 	 * any.
 	 */
-	@Nullable Object checked(@Nullable Object value, Collection<?> fields) {
+	public @Nullable Object checked(@Nullable Object value, Collection<?> fields) {
 		Assert.isTrue(fields.isEmpty() || fields.stream().anyMatch((field) -> accepts(value, field)),
 				() -> "None of the JSON's fields belongs to %s. Use the same field names on both nodes."
 					.formatted(ClassUtils.getDescriptiveType(value)));

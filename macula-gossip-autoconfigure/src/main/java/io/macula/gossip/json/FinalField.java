@@ -21,14 +21,14 @@ import org.springframework.util.ReflectionUtils;
  * @param write converts a value to JSON, with sorted map keys
  * @param read converts JSON to the field's type
  */
-record FinalField(Field field, @Nullable Method getter, JacksonFunction<@Nullable Object, String> write,
+public record FinalField(Field field, @Nullable Method getter, JacksonFunction<@Nullable Object, String> write,
 		JacksonFunction<String, @Nullable Object> read) {
 
 	/**
 	 * Return a getter if its type differs from the field's. Collections are alike in JSON
 	 * if their elements are.
 	 */
-	static @Nullable Method getterOfAnotherType(Field field, Method getter) {
+	public static @Nullable Method getterOfAnotherType(Field field, Method getter) {
 		ResolvableType returned = ResolvableType.forMethodReturnType(getter);
 		ResolvableType held = ResolvableType.forField(field);
 		boolean same = getter.getReturnType() == Optional.class || returned.isAssignableFrom(held)
@@ -40,7 +40,7 @@ record FinalField(Field field, @Nullable Method getter, JacksonFunction<@Nullabl
 	 * Return whether a subclass's getter casts the field to a subtype, which is then the
 	 * type to read. A getter for one of the JDK's types may return a copy instead.
 	 */
-	static boolean narrows(@Nullable Method getter, Field field) {
+	public static boolean narrows(@Nullable Method getter, Field field) {
 		Class<?> held = field.getType();
 		return getter != null && getter.getDeclaringClass() != field.getDeclaringClass()
 				&& !held.getName().startsWith("java.") && getter.getReturnType() != held
@@ -50,7 +50,7 @@ record FinalField(Field field, @Nullable Method getter, JacksonFunction<@Nullabl
 	/**
 	 * Give the field the value that it should have.
 	 */
-	void set(Object bean, @Nullable Object received) {
+	public void set(Object bean, @Nullable Object received) {
 		Object current = ReflectionUtils.getField(this.field, bean);
 		Object value;
 		boolean number;

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * The application's {@code date-format}, which also reads ISO dates.
  */
 @SuppressWarnings("serial")
-final class IsoReadingFormat extends SimpleDateFormat {
+public final class IsoReadingFormat extends SimpleDateFormat {
 
-	IsoReadingFormat(SimpleDateFormat own) {
+	public IsoReadingFormat(SimpleDateFormat own) {
 		super(own.toPattern(), own.getDateFormatSymbols());
 		SimpleDateFormat copy = (SimpleDateFormat) own.clone();
 		setCalendar(copy.getCalendar());

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A function that calls Jackson, whose version 2 throws checked exceptions.
  */
-interface JacksonFunction<S extends @Nullable Object, T extends @Nullable Object> {
+public interface JacksonFunction<S extends @Nullable Object, T extends @Nullable Object> {
 
 	T apply(S source) throws IOException;
 

@@ -11,13 +11,13 @@ import org.springframework.beans.BeanUtils;
  * Decides which nulls of a class must be written although the mapper omits nulls. A null
  * that the receiver starts with stays omitted, because a setter may refuse it.
  */
-final class OmittedNulls {
+public final class OmittedNulls {
 
 	private final Class<?> type;
 
 	private final @Nullable Object fresh;
 
-	OmittedNulls(Class<?> type) {
+	public OmittedNulls(Class<?> type) {
 		this.type = type;
 		this.fresh = type.isRecord() ? null : instantiate(type);
 	}
@@ -26,7 +26,7 @@ final class OmittedNulls {
 	 * Return a default inclusion that omits at most the null properties, and nothing from
 	 * a map.
 	 */
-	static JsonInclude.Value atMost(JsonInclude.Value inclusion) {
+	public static JsonInclude.Value atMost(JsonInclude.Value inclusion) {
 		boolean omits = isSet(inclusion) && inclusion.getValueInclusion() != JsonInclude.Include.ALWAYS;
 		return JsonInclude.Value.construct(omits ? JsonInclude.Include.NON_NULL : inclusion.getValueInclusion(),
 				JsonInclude.Include.ALWAYS);
@@ -35,7 +35,7 @@ final class OmittedNulls {
 	/**
 	 * Return whether an inclusion says which properties to write.
 	 */
-	static boolean isSet(JsonInclude.@Nullable Value inclusion) {
+	public static boolean isSet(JsonInclude.@Nullable Value inclusion) {
 		return inclusion != null && inclusion.getValueInclusion() != JsonInclude.Include.USE_DEFAULTS;
 	}
 
@@ -43,7 +43,7 @@ final class OmittedNulls {
 	 * Return whether the receiver may have another value than null for an omitted
 	 * property.
 	 */
-	boolean mayHaveInitialValue(JacksonFunction<Object, @Nullable Object> getter) {
+	public boolean mayHaveInitialValue(JacksonFunction<Object, @Nullable Object> getter) {
 		if (this.type.isRecord()) {
 			return false;
 		}

@@ -11,20 +11,20 @@ import java.util.function.Function;
  *
  * @param <R> the type of the readers
  */
-final class ReaderCache<R> {
+public final class ReaderCache<R> {
 
 	private final Map<Type, R> readers = new ConcurrentHashMap<>();
 
 	private final Function<Type, R> factory;
 
-	ReaderCache(Function<Type, R> factory) {
+	public ReaderCache(Function<Type, R> factory) {
 		this.factory = factory;
 	}
 
 	/**
 	 * Other types are not kept, because a caller may create a new one each time.
 	 */
-	R get(Type type) {
+	public R get(Type type) {
 		R reader = this.readers.get(type);
 		if (reader == null) {
 			// Not computeIfAbsent, because the application's modules run here

@@ -22,14 +22,14 @@ import org.springframework.util.Assert;
  * Where the declared type decides what a value of a tree means, for both versions of
  * Jackson.
  */
-final class TreeCoercions {
+public final class TreeCoercions {
 
 	/**
 	 * The types that {@link #scalar} applies to.
 	 */
-	static final Set<Class<?>> SCALARS = Set.of(String.class, byte[].class, ByteBuffer.class, BigDecimal.class);
+	public static final Set<Class<?>> SCALARS = Set.of(String.class, byte[].class, ByteBuffer.class, BigDecimal.class);
 
-	static final Set<Class<?>> BYTES = Set.of(byte[].class, Byte[].class, ByteBuffer.class);
+	public static final Set<Class<?>> BYTES = Set.of(byte[].class, Byte[].class, ByteBuffer.class);
 
 	private static final int MAX_DIGITS = 1000;
 
@@ -41,7 +41,7 @@ final class TreeCoercions {
 	 * channel payload has decimals as text.
 	 * @return the result, or {@code null} to leave the value to Jackson
 	 */
-	static @Nullable Object scalar(@Nullable Object value, Class<?> type) {
+	public static @Nullable Object scalar(@Nullable Object value, Class<?> type) {
 		if (value == null) {
 			return null;
 		}
@@ -62,7 +62,7 @@ final class TreeCoercions {
 	/**
 	 * Keep Jackson from decoding text as Base64 where {@link #BYTES} are expected.
 	 */
-	static @Nullable Object refuseText(@Nullable Object value, Class<?> type) {
+	public static @Nullable Object refuseText(@Nullable Object value, Class<?> type) {
 		Assert.isTrue(!(value instanceof String), "Expected bytes but found text");
 		return null;
 	}
@@ -70,7 +70,7 @@ final class TreeCoercions {
 	/**
 	 * Reinterpret a list that Jackson has refused for a type.
 	 */
-	static Object list(@Nullable Object list, Class<?> type) {
+	public static Object list(@Nullable Object list, Class<?> type) {
 		Object value = (type == String.class) ? ErlangForms.charlist(list) : ErlangForms.keywords(list);
 		if (value == null) {
 			throw new IllegalArgumentException("Expected a %s but found a list".formatted(type.getSimpleName()));
@@ -78,7 +78,7 @@ final class TreeCoercions {
 		return value;
 	}
 
-	static Collection<?> fieldNames(Object tree) {
+	public static Collection<?> fieldNames(Object tree) {
 		Map<?, ?> fields = (tree instanceof Map<?, ?> map) ? map : ErlangForms.keywords(tree);
 		return (fields != null) ? fields.keySet() : Set.of();
 	}
@@ -87,7 +87,7 @@ final class TreeCoercions {
 	 * Read a time without a zone, such as Ecto's default timestamp, as UTC.
 	 * @param text the text that Jackson has refused for the type
 	 */
-	static Optional<Object> naiveTime(String text, Class<?> type) {
+	public static Optional<Object> naiveTime(String text, Class<?> type) {
 		try {
 			OffsetDateTime time = LocalDateTime.parse(text).atOffset(ZoneOffset.UTC);
 			return Stream.<Object>of(time, time.toInstant(), time.toZonedDateTime())

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Carries the keys of one tree that are not text through Jackson, which has only text for
  * names. Not thread-safe.
  */
-final class TreeKeys {
+public final class TreeKeys {
 
 	/**
 	 * An unpaired surrogate, with which no valid text begins.
@@ -23,7 +23,7 @@ final class TreeKeys {
 	/**
 	 * Return a name that stands for a key.
 	 */
-	String nameOf(Object key) {
+	public String nameOf(Object key) {
 		this.keys.add(key);
 		return MARK + (this.keys.size() - 1);
 	}
@@ -31,7 +31,7 @@ final class TreeKeys {
 	/**
 	 * Return a tree with those names replaced by their keys.
 	 */
-	@Nullable Object restore(@Nullable Object tree) {
+	public @Nullable Object restore(@Nullable Object tree) {
 		if (tree instanceof List<?> list) {
 			List<@Nullable Object> restored = new ArrayList<>(list.size());
 			list.forEach((element) -> restored.add(restore(element)));

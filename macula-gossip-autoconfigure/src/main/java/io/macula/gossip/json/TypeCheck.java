@@ -22,8 +22,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.macula.gossip.GossipMessageConverter;
-import io.macula.gossip.support.Advisory;
-import io.macula.gossip.support.CheckingConverter;
+import io.macula.gossip.support.conversion.CheckingConverter;
+import io.macula.gossip.support.logging.Advisory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ import org.springframework.util.ClassUtils;
  * cannot arrive whole, judging by Jackson's description of it. It never sees a value, and
  * is quiet where the application has chosen what travels. Thread-safe.
  */
-final class TypeCheck implements CheckingConverter {
+public final class TypeCheck implements CheckingConverter {
 
 	private static final Log logger = LogFactory.getLog(GossipMessageConverter.class);
 
@@ -53,7 +53,7 @@ final class TypeCheck implements CheckingConverter {
 	 * Create a check.
 	 * @param jackson describes a type, if it is written and read property by property
 	 */
-	TypeCheck(JacksonFunction<Type, @Nullable TypeDescription> jackson) {
+	public TypeCheck(JacksonFunction<Type, @Nullable TypeDescription> jackson) {
 		this.jackson = jackson;
 	}
 
@@ -81,7 +81,7 @@ final class TypeCheck implements CheckingConverter {
 	/**
 	 * Return whether the sender of a type is warned that its final fields do not travel.
 	 */
-	boolean warnsOfFinalFields(Class<?> type) {
+	public boolean warnsOfFinalFields(Class<?> type) {
 		return problems(new Use(type, true)).stream().anyMatch(Problem::ofFinalFields);
 	}
 
@@ -159,7 +159,7 @@ final class TypeCheck implements CheckingConverter {
 	 * Return whether an annotation that both versions of Jackson share decides how a
 	 * property travels.
 	 */
-	static boolean isCustom(Function<Class<? extends Annotation>, @Nullable Annotation> annotations) {
+	public static boolean isCustom(Function<Class<? extends Annotation>, @Nullable Annotation> annotations) {
 		return CUSTOM.stream().anyMatch((type) -> annotations.apply(type) != null)
 				|| (annotations.apply(JsonProperty.class) instanceof JsonProperty explicit
 						&& explicit.access() != JsonProperty.Access.AUTO);

@@ -25,10 +25,10 @@ import org.springframework.util.StringUtils;
  * @param ignored the names whose absence is no loss, such as those with
  * {@code @JsonIgnore}
  */
-record TypeDescription(Class<?> type, @Nullable Obstacle obstacle, boolean polymorphic, Set<String> written,
+public record TypeDescription(Class<?> type, @Nullable Obstacle obstacle, boolean polymorphic, Set<String> written,
 		Set<String> ignored, List<Property> read) {
 
-	static TypeDescription of(Class<?> type, Obstacle obstacle) {
+	public static TypeDescription of(Class<?> type, Obstacle obstacle) {
 		return new TypeDescription(type, obstacle, false, Set.of(), Set.of(), List.of());
 	}
 
@@ -36,7 +36,7 @@ record TypeDescription(Class<?> type, @Nullable Obstacle obstacle, boolean polym
 	 * Describe a class for which Jackson has no reader, so that the cause is looked for
 	 * in its properties.
 	 */
-	static TypeDescription ofWritten(Class<?> type, List<Property> properties) {
+	public static TypeDescription ofWritten(Class<?> type, List<Property> properties) {
 		return new TypeDescription(type, null, false,
 				properties.stream().map((property) -> property.names().get(0)).collect(Collectors.toSet()), Set.of(),
 				properties);
@@ -46,7 +46,7 @@ record TypeDescription(Class<?> type, @Nullable Obstacle obstacle, boolean polym
 	 * Return whether a class has a record's generated {@code toString}, which no
 	 * constructor reads back.
 	 */
-	static boolean hasGeneratedText(Class<?> type) {
+	public static boolean hasGeneratedText(Class<?> type) {
 		Method method = ReflectionUtils.findMethod(type, "toString");
 		return type.isRecord() && method != null && Modifier.isFinal(method.getModifiers());
 	}
@@ -90,7 +90,7 @@ record TypeDescription(Class<?> type, @Nullable Obstacle obstacle, boolean polym
 		return names.stream().map((name) -> this.type.getSimpleName() + "." + name).toList();
 	}
 
-	enum Obstacle {
+	public enum Obstacle {
 
 		NO_CONSTRUCTOR, ABSTRACT, MAP_KEY, JACKSON_3_0
 
@@ -104,9 +104,9 @@ record TypeDescription(Class<?> type, @Nullable Obstacle obstacle, boolean polym
 	 * @param skippable whether it is a final field that the receiver skips if it is
 	 * unreadable
 	 */
-	record Property(List<String> names, Type type, boolean parameter, boolean custom, boolean skippable) {
+	public record Property(List<String> names, Type type, boolean parameter, boolean custom, boolean skippable) {
 
-		Property(List<String> names, Type type, boolean parameter, boolean custom) {
+		public Property(List<String> names, Type type, boolean parameter, boolean custom) {
 			this(names, type, parameter, custom, false);
 		}
 

@@ -19,7 +19,7 @@ import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.BinaryTerm;
 import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
-import io.macula.gossip.json.JacksonMessageConverter;
+import io.macula.gossip.json.jackson3.JacksonMessageConverter;
 import io.macula.gossip.message.MessageCodec;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;

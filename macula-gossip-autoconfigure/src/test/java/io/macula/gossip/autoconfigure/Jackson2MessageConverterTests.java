@@ -12,8 +12,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.UnreadableMessageException;
-import io.macula.gossip.json.Jackson2MessageConverter;
-import io.macula.gossip.json.JacksonMessageConverter;
+import io.macula.gossip.json.jackson3.JacksonMessageConverter;
 import io.macula.gossip.message.MessageCodec;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +28,8 @@ class Jackson2MessageConverterTests {
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner().withConfiguration(
 			AutoConfigurations.of(GossipJackson2AutoConfiguration.class, GossipJacksonAutoConfiguration.class));
 
-	private final MessageCodec codec = new MessageCodec(Jackson2MessageConverter.of(() -> null));
+	private final MessageCodec codec = new MessageCodec(
+			io.macula.gossip.json.jackson2.JacksonMessageConverter.of(() -> null));
 
 	@Test
 	void whenJackson2And3ArePresentOnSpringBoot4ShouldUseJackson3() {
@@ -54,7 +54,7 @@ class Jackson2MessageConverterTests {
 				BasicPolymorphicTypeValidator.builder().allowIfSubType(Object.class).build(),
 				ObjectMapper.DefaultTyping.NON_FINAL);
 		byte[] json = "[\"java.util.Date\",7]".getBytes(StandardCharsets.UTF_8);
-		assertThat(Jackson2MessageConverter.of(() -> mapper).read(json, Object.class))
+		assertThat(io.macula.gossip.json.jackson2.JacksonMessageConverter.of(() -> mapper).read(json, Object.class))
 			.isEqualTo(List.of("java.util.Date", 7));
 	}
 

@@ -12,8 +12,7 @@ import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.macula.gossip.GossipMessageConverter;
-import io.macula.gossip.json.Jackson2MessageConverter;
-import io.macula.gossip.json.JacksonMessageConverter;
+import io.macula.gossip.json.jackson3.JacksonMessageConverter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.PropertyNamingStrategies;
@@ -41,10 +40,10 @@ class NamingStrategyTests {
 				.build();
 			converters.add(JacksonMessageConverter.of(() -> mapper));
 		}
-		converters.add(Jackson2MessageConverter.of(() -> null));
-		converters.add(
-				Jackson2MessageConverter.of(SingletonSupplier.of(() -> new com.fasterxml.jackson.databind.ObjectMapper()
-					.setPropertyNamingStrategy(com.fasterxml.jackson.databind.PropertyNamingStrategies.SNAKE_CASE))));
+		converters.add(io.macula.gossip.json.jackson2.JacksonMessageConverter.of(() -> null));
+		converters.add(io.macula.gossip.json.jackson2.JacksonMessageConverter
+			.of(SingletonSupplier.of(() -> new com.fasterxml.jackson.databind.ObjectMapper()
+				.setPropertyNamingStrategy(com.fasterxml.jackson.databind.PropertyNamingStrategies.SNAKE_CASE))));
 		return converters.stream();
 	}
 

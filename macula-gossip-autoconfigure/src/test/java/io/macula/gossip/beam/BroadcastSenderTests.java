@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.broadcast.channel.Statistics;
 import io.macula.gossip.etf.Term;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;

@@ -26,8 +26,7 @@ import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
-import io.macula.gossip.json.Jackson2MessageConverter;
-import io.macula.gossip.json.JacksonMessageConverter;
+import io.macula.gossip.json.jackson3.JacksonMessageConverter;
 import io.macula.gossip.message.MessageCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -54,7 +53,7 @@ class ElixirConversionTests {
 
 	static Stream<GossipMessageConverter> converters() {
 		return Stream.of(JacksonMessageConverter.of(SingletonSupplier.of(() -> new JsonMapper())),
-				Jackson2MessageConverter.of(() -> null),
+				io.macula.gossip.json.jackson2.JacksonMessageConverter.of(() -> null),
 				JacksonMessageConverter.of(SingletonSupplier.of(() -> JsonMapper.builder()
 					.propertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE)
 					.changeDefaultPropertyInclusion((value) -> value.withValueInclusion(JsonInclude.Include.NON_NULL))

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.broadcast.channel.Statistics;
 import io.macula.gossip.testing.Beam;
 import io.macula.gossip.testing.ChildProcess;
 import io.macula.gossip.testing.Requires;

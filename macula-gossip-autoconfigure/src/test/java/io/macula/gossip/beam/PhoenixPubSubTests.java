@@ -16,7 +16,7 @@ import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipEndpointAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipJacksonAutoConfiguration;
 import io.macula.gossip.autoconfigure.beam.GossipBeamAutoConfiguration;
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.broadcast.channel.Statistics;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.testing.RequiresBeam;
 import org.awaitility.Awaitility;

@@ -17,7 +17,7 @@ import io.macula.gossip.autoconfigure.beam.GossipBeamAutoConfiguration;
 import io.macula.gossip.beam.ElixirConversionTests.Account;
 import io.macula.gossip.beam.ElixirConversionTests.Status;
 import io.macula.gossip.beam.ElixirConversionTests.User;
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.broadcast.channel.Statistics;
 import io.macula.gossip.testing.RequiresBeam;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;

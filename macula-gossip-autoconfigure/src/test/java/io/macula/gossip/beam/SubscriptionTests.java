@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.broadcast.channel.Statistics;
 import io.macula.gossip.concurrent.IsolatedThreads;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.testing.ThreadShortage;

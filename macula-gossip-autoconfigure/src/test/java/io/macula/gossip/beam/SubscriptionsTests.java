@@ -2,8 +2,8 @@ package io.macula.gossip.beam;
 
 import io.macula.gossip.GossipMessage;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.broadcast.SenderTrust;
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.broadcast.channel.Statistics;
+import io.macula.gossip.broadcast.receive.SenderTrust;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
 import org.junit.jupiter.api.Test;

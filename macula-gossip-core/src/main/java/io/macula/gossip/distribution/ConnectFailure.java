@@ -8,7 +8,7 @@ import javax.net.ssl.SSLException;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.epmd.EpmdException;
 import io.macula.gossip.distribution.handshake.HandshakeException;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 import org.jspecify.annotations.Nullable;
 
 /**

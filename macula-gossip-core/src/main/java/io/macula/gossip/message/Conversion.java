@@ -22,8 +22,8 @@ import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
-import io.macula.gossip.support.DeferredConverter;
-import io.macula.gossip.support.JsonLimits;
+import io.macula.gossip.support.conversion.DeferredConverter;
+import io.macula.gossip.support.conversion.JsonLimits;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;

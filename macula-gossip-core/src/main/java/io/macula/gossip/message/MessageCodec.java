@@ -13,8 +13,8 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.etf.Keys;
 import io.macula.gossip.etf.ListTerm;
 import io.macula.gossip.etf.Term;
-import io.macula.gossip.support.CheckingConverter;
-import io.macula.gossip.support.DeferredConverter;
+import io.macula.gossip.support.conversion.CheckingConverter;
+import io.macula.gossip.support.conversion.DeferredConverter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;

@@ -20,9 +20,9 @@ import io.macula.gossip.etf.MapTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TermLimits;
 import io.macula.gossip.etf.TupleTerm;
-import io.macula.gossip.support.CheckingConverter;
-import io.macula.gossip.support.DeferredConverter;
-import io.macula.gossip.support.MissingHints;
+import io.macula.gossip.support.conversion.CheckingConverter;
+import io.macula.gossip.support.conversion.DeferredConverter;
+import io.macula.gossip.support.conversion.MissingHints;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 
 import io.macula.gossip.GossipConfigurationException;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,7 +11,7 @@ import java.util.Map;
 
 import io.macula.gossip.net.Backoff;
 import io.macula.gossip.net.QuietClose;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 import org.jspecify.annotations.Nullable;
 
 /**

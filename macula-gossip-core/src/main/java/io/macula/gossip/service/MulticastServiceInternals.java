@@ -21,11 +21,11 @@ import io.macula.gossip.service.config.LocalState;
 import io.macula.gossip.service.dispatch.EventDispatchers;
 import io.macula.gossip.service.runtime.GossipSession;
 import io.macula.gossip.service.runtime.SessionQueries;
-import io.macula.gossip.support.ContextDestruction;
 import io.macula.gossip.support.DepartedNode;
 import io.macula.gossip.support.Departure;
-import io.macula.gossip.support.ListenerWatch;
 import io.macula.gossip.support.ServiceInternals;
+import io.macula.gossip.support.context.ContextDestruction;
+import io.macula.gossip.support.logging.ListenerWatch;
 import io.macula.gossip.transport.Transport;
 import org.jspecify.annotations.Nullable;
 

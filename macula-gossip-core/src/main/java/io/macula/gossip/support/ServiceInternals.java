@@ -14,6 +14,7 @@ import io.macula.gossip.GossipRefusal;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.RetryingExecutor;
+import io.macula.gossip.support.logging.ListenerWatch;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationContext;

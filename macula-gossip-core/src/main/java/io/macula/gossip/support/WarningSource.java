@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.support.logging.Advisory;
 
 /**
  * A bean that reports what its feature cannot cover at present. The endpoint and the

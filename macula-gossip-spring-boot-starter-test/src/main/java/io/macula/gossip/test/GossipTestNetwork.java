@@ -29,7 +29,7 @@ import io.macula.gossip.multicast.GroupChannel.Arrival;
 import io.macula.gossip.net.IpLiteral;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
-import io.macula.gossip.support.DeferredConverter;
+import io.macula.gossip.support.conversion.DeferredConverter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;

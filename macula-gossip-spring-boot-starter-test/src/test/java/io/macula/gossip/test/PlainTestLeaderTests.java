@@ -1,7 +1,7 @@
 package io.macula.gossip.test;
 
 import io.macula.gossip.leader.LeaderOnly;
-import io.macula.gossip.leader.job.LeaderOnlyPostProcessor;
+import io.macula.gossip.leader.proxy.LeaderOnlyPostProcessor;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

@@ -9,7 +9,7 @@ import io.macula.gossip.beam.GossipPhoenixPubSub;
 import io.macula.gossip.beam.PhoenixListener;
 import io.macula.gossip.message.AsyncResults;
 import io.macula.gossip.reactive.ReactiveMethod;
-import io.macula.gossip.support.Advisory;
+import io.macula.gossip.support.logging.Advisory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

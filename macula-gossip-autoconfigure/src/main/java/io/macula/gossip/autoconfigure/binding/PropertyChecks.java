@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.service.config.KeyChecks;
-import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.Standalone;
+import io.macula.gossip.support.logging.Advisory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

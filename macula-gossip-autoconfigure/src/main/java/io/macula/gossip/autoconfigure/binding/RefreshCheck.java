@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.support.Advisory;
-import io.macula.gossip.support.OptionalClass;
 import io.macula.gossip.support.WarningSource;
+import io.macula.gossip.support.context.OptionalClass;
+import io.macula.gossip.support.logging.Advisory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

@@ -9,8 +9,8 @@ import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeansRegistrar;
 import io.macula.gossip.broadcast.Broadcast;
-import io.macula.gossip.broadcast.Channel;
-import io.macula.gossip.broadcast.ChannelPolicy;
+import io.macula.gossip.broadcast.channel.Channel;
+import io.macula.gossip.broadcast.channel.ChannelPolicy;
 import io.macula.gossip.bus.GossipBusBridge;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -10,8 +10,8 @@ import io.macula.gossip.autoconfigure.scan.ApplicationMethods;
 import io.macula.gossip.cache.annotation.NotifyingCacheInterceptor;
 import io.macula.gossip.cache.direct.JCachePuts;
 import io.macula.gossip.cache.eviction.BroadcastCaches;
-import io.macula.gossip.support.Advisory;
-import io.macula.gossip.support.MethodAnnotations;
+import io.macula.gossip.support.context.MethodAnnotations;
+import io.macula.gossip.support.logging.Advisory;
 import org.apache.commons.logging.Log;
 
 import org.springframework.beans.factory.ListableBeanFactory;

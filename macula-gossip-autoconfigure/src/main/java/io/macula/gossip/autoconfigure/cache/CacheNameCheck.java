@@ -8,9 +8,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.macula.gossip.autoconfigure.binding.EditDistance;
-import io.macula.gossip.cache.coverage.LocalCaches;
+import io.macula.gossip.cache.coverage.CacheFinder;
 import io.macula.gossip.cache.eviction.BroadcastCaches;
-import io.macula.gossip.support.Advisory;
+import io.macula.gossip.support.logging.Advisory;
 import org.apache.commons.logging.Log;
 
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -86,7 +86,7 @@ final class CacheNameCheck implements SmartInitializingSingleton {
 			.flatMap((type) -> Stream.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, type)))
 			.filter((name) -> {
 				Class<?> type = this.beans.getType(name);
-				return type == null || !LocalCaches.isLoadBalancers(type);
+				return type == null || !CacheFinder.isLoadBalancers(type);
 			})
 			.toList();
 	}

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import io.macula.gossip.autoconfigure.CacheEvictionProperties;
 import io.macula.gossip.cache.direct.DirectEvictionPostProcessor;
 import io.macula.gossip.cache.eviction.BroadcastCaches;
-import io.macula.gossip.support.Advisory;
-import io.macula.gossip.support.OptionalClass;
+import io.macula.gossip.support.context.OptionalClass;
+import io.macula.gossip.support.logging.Advisory;
 
 import org.springframework.aop.scope.ScopedObject;
 import org.springframework.beans.factory.SmartInitializingSingleton;

@@ -17,10 +17,10 @@ import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.metadata.ApplicationName;
 import io.macula.gossip.broadcast.Broadcast;
-import io.macula.gossip.broadcast.Channel;
-import io.macula.gossip.broadcast.Transactions;
+import io.macula.gossip.broadcast.channel.Channel;
+import io.macula.gossip.broadcast.order.Transactions;
 import io.macula.gossip.cache.ClusterCaches;
-import io.macula.gossip.cache.coverage.LocalCaches;
+import io.macula.gossip.cache.coverage.CacheFinder;
 import io.macula.gossip.cache.direct.DirectEvictionPostProcessor;
 import io.macula.gossip.cache.eviction.BroadcastCaches;
 import io.macula.gossip.cache.eviction.StandaloneCaches;
@@ -96,7 +96,7 @@ public final class GossipCacheAutoConfiguration {
 	BroadcastCaches gossipBroadcastCaches(@Qualifier("gossipCacheBroadcast") Broadcast broadcast, ChangeLog log,
 			GossipProperties properties, ConfigurableListableBeanFactory beans, Environment environment) {
 		return new BroadcastCaches(broadcast,
-				new LocalCaches(properties.getCache().getNames(), () -> cacheManagers(beans),
+				new CacheFinder(properties.getCache().getNames(), () -> cacheManagers(beans),
 						() -> HibernateRegions.local(beans), () -> AnnotatedCaches.names(beans),
 						() -> AnnotatedCaches.read(beans), coverageLog(environment)),
 				log,

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.cache.direct.DirectUsers;
-import io.macula.gossip.support.Advisory;
+import io.macula.gossip.support.logging.Advisory;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.Cache;

@@ -13,7 +13,7 @@ import javax.cache.annotation.CacheRemoveAll;
 import javax.cache.annotation.CacheResult;
 
 import io.macula.gossip.autoconfigure.scan.AnnotatedMethods;
-import io.macula.gossip.support.OptionalClass;
+import io.macula.gossip.support.context.OptionalClass;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;

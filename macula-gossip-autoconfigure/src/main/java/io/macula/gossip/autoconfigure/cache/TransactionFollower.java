@@ -6,7 +6,7 @@ import java.util.Optional;
 
 import io.macula.gossip.cache.marks.ChangeLog;
 import io.macula.gossip.cache.marks.TransactionStarts;
-import io.macula.gossip.support.OptionalClass;
+import io.macula.gossip.support.context.OptionalClass;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;

@@ -16,7 +16,7 @@ import io.macula.gossip.cloud.GossipLoadBalancerCacheManager;
 import io.macula.gossip.cloud.GossipReactiveDiscoveryClient;
 import io.macula.gossip.cloud.GossipServiceInstance;
 import io.macula.gossip.cloud.ServiceCatalog;
-import io.macula.gossip.support.Advisory;
+import io.macula.gossip.support.logging.Advisory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.MemberCategory;

@@ -4,7 +4,7 @@ import java.util.List;
 
 import io.macula.gossip.autoconfigure.metadata.ApplicationName;
 import io.macula.gossip.cloud.ServiceNames;
-import io.macula.gossip.support.OptionalClass;
+import io.macula.gossip.support.context.OptionalClass;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

@@ -5,7 +5,7 @@ import java.util.List;
 
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.event.EventTypes;
-import io.macula.gossip.support.Advisory;
+import io.macula.gossip.support.logging.Advisory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

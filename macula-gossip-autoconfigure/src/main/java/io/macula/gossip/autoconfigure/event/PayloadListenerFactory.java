@@ -57,6 +57,8 @@ final class PayloadListenerFactory implements EventListenerFactory, Ordered {
 		return new ApplicationListenerMethodAdapter(beanName, type, method) {
 
 			@Override
+			@SuppressWarnings("NullAway") // JDK 17 does not read Spring's type
+											// annotations
 			protected @Nullable Object @Nullable [] resolveArguments(ApplicationEvent event) {
 				return (event instanceof ClusterEventEnvelope<?> envelope
 						&& parameter.isInstance(envelope.getPayload())) ? new Object[] { envelope.getPayload() }

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.leader.LeaderOnly;
-import io.macula.gossip.leader.job.LeaderOnlyPostProcessor;
+import io.macula.gossip.leader.proxy.LeaderOnlyPostProcessor;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.ExitCodeExceptionMapper;

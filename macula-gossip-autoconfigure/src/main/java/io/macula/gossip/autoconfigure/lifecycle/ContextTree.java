@@ -11,7 +11,7 @@ import java.util.function.BiConsumer;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.Internal;
 import io.macula.gossip.event.ClusterEventEnvelope;
-import io.macula.gossip.support.ContextDestruction;
+import io.macula.gossip.support.context.ContextDestruction;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

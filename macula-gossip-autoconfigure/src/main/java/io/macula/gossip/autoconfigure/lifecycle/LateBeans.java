@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 
 import io.macula.gossip.GossipMessageConverter;
 import io.macula.gossip.Internal;
-import io.macula.gossip.support.DeferredConverter;
+import io.macula.gossip.support.conversion.DeferredConverter;
 import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.Internal;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.concurrent.Teardown;
-import io.macula.gossip.leader.election.LeaderShutdown;
+import io.macula.gossip.leader.runner.LeaderShutdown;
 import io.macula.gossip.service.ServiceHooks;
 import org.jspecify.annotations.Nullable;
 

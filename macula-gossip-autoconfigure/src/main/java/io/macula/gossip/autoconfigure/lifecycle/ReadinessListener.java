@@ -10,7 +10,7 @@ import io.macula.gossip.Internal;
 import io.macula.gossip.autoconfigure.metadata.ServerMetadata;
 import io.macula.gossip.autoconfigure.metadata.WebServerMetadata;
 import io.macula.gossip.autoconfigure.metadata.WebServers;
-import io.macula.gossip.leader.election.GossipLeadership;
+import io.macula.gossip.leader.runner.GossipLeadership;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;

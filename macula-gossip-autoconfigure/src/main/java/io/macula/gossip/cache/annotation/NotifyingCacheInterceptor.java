@@ -14,7 +14,7 @@ import io.macula.gossip.cache.eviction.CachedCall;
 import io.macula.gossip.cache.eviction.PendingChanges;
 import io.macula.gossip.cache.eviction.ReactiveEvictions;
 import io.macula.gossip.reactive.ReactiveTransactions;
-import io.macula.gossip.support.OptionalClass;
+import io.macula.gossip.support.context.OptionalClass;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 

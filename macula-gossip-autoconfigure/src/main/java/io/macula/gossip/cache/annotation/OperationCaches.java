@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
-import io.macula.gossip.cache.coverage.ManagedCaches;
+import io.macula.gossip.cache.coverage.CacheManagerBeans;
 import io.macula.gossip.cache.direct.WrappingAdvice;
 import io.macula.gossip.cache.eviction.BroadcastCaches;
 import io.macula.gossip.cache.eviction.CoveredCache;
@@ -64,7 +64,7 @@ final class OperationCaches {
 		if (bypass == null || bypass.manager() != manager) {
 			CacheManager target = WrappingAdvice.bypass(manager);
 			bypass = new Bypass(manager, new SimpleCacheResolver(target),
-					ManagedCaches.holdsItsCaches(target) ? target : null);
+					CacheManagerBeans.holdsItsCaches(target) ? target : null);
 			this.bypass = bypass;
 		}
 		return bypass.resolver();

@@ -1,6 +1,6 @@
 /**
  * Finds the application's caches, and decides which of them take part in eviction. Start
- * at {@code LocalCaches}.
+ * at {@code CacheFinder}.
  */
 @Internal
 @NullMarked

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.macula.gossip.cache.coverage.CacheManagerBeans;
 import io.macula.gossip.cache.coverage.CacheNames;
-import io.macula.gossip.cache.coverage.ManagedCaches;
 import io.macula.gossip.cache.eviction.BroadcastCaches;
 import io.macula.gossip.cache.marks.ChangeLog;
 import io.macula.gossip.cache.store.CacheDecorators;
@@ -72,7 +72,7 @@ public final class DirectEvictionPostProcessor extends AbstractAutoProxyCreator 
 	protected Object @Nullable [] getAdvicesAndAdvisorsForBean(Class<?> type, String bean,
 			@Nullable TargetSource source) {
 		if (!CacheManager.class.isAssignableFrom(type) || type.isInterface() || CacheStore.isSharedClass(type)
-				|| ManagedCaches.isLoadBalancers(type)) {
+				|| CacheManagerBeans.isLoadBalancers(type)) {
 			return DO_NOT_PROXY;
 		}
 		try {

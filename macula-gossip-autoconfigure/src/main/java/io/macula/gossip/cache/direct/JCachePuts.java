@@ -11,7 +11,7 @@ import javax.cache.annotation.CacheResult;
 import io.macula.gossip.cache.eviction.BroadcastCaches;
 import io.macula.gossip.cache.eviction.CachedCall;
 import io.macula.gossip.cache.marks.ValueOrigin;
-import io.macula.gossip.support.OptionalClass;
+import io.macula.gossip.support.context.OptionalClass;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;

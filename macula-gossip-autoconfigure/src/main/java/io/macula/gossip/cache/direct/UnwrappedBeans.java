@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 
 import io.macula.gossip.GossipConfigurationException;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 
 /**
  * Reports the covered managers and caches that stay as they are. Start-up fails if a

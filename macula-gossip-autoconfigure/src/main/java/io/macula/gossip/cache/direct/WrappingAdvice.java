@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
+import io.macula.gossip.cache.coverage.CacheManagerBeans;
 import io.macula.gossip.cache.coverage.CacheNames;
-import io.macula.gossip.cache.coverage.ManagedCaches;
 import io.macula.gossip.cache.store.CacheDecorators;
 import io.macula.gossip.cache.store.CacheWrapper;
 import io.macula.gossip.cache.store.StoreKey;
@@ -115,8 +115,8 @@ public final class WrappingAdvice implements MethodInterceptor {
 		}
 		// Nothing else holds a decorator that is created for each call. A scoped
 		// manager's caches must end with their scope.
-		Cache again = (ManagedCaches.holdsItsCaches(target) || ScopedProxyUtils.isScopedTarget(this.manager)) ? cache
-				: target.getCache(name);
+		Cache again = (CacheManagerBeans.holdsItsCaches(target) || ScopedProxyUtils.isScopedTarget(this.manager))
+				? cache : target.getCache(name);
 		boolean keepAlive = again != null && CacheDecorators.withoutTransactions(again) != cache
 				&& key.equals(new StoreKey(again));
 		this.evictions.used(this.manager, name, cache, keepAlive);
@@ -154,7 +154,7 @@ public final class WrappingAdvice implements MethodInterceptor {
 					&& names.whySkipped(cache) == null;
 		}
 		catch (UnsupportedOperationException ex) {
-			// It has no native cache, which ManagedCaches reports
+			// It has no native cache, which CacheManagerBeans reports
 			return false;
 		}
 	}

@@ -10,23 +10,23 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.macula.gossip.NodeName;
-import io.macula.gossip.broadcast.Audience;
 import io.macula.gossip.broadcast.Broadcast;
-import io.macula.gossip.broadcast.ChannelPolicy;
-import io.macula.gossip.broadcast.Item;
+import io.macula.gossip.broadcast.channel.Audience;
+import io.macula.gossip.broadcast.channel.ChannelPolicy;
+import io.macula.gossip.broadcast.channel.Item;
 import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.cache.coverage.CacheCoverage;
-import io.macula.gossip.cache.coverage.LocalCaches;
-import io.macula.gossip.cache.coverage.UsedCaches;
+import io.macula.gossip.cache.coverage.CacheFinder;
+import io.macula.gossip.cache.coverage.CacheUsage;
 import io.macula.gossip.cache.marks.ChangeLog;
 import io.macula.gossip.cache.marks.GuardedStore;
 import io.macula.gossip.cache.marks.PauseLease;
 import io.macula.gossip.cache.marks.ValueOrigin;
 import io.macula.gossip.cache.store.LocalChanges;
 import io.macula.gossip.concurrent.OwnedThreads;
-import io.macula.gossip.support.Advisory;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.ServiceInternals;
+import io.macula.gossip.support.logging.Advisory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -61,7 +61,7 @@ public final class BroadcastCaches implements BeanFactoryAware, SmartInitializin
 
 	private final Broadcast broadcast;
 
-	private final LocalCaches caches;
+	private final CacheFinder caches;
 
 	private final ChangeLog log;
 
@@ -92,7 +92,7 @@ public final class BroadcastCaches implements BeanFactoryAware, SmartInitializin
 	 * @param maxPause the longest pause of this process that takes the node down nowhere
 	 * @param reactiveTransactions tells whether the application has any
 	 */
-	public BroadcastCaches(Broadcast broadcast, LocalCaches caches, ChangeLog log, @Nullable String application,
+	public BroadcastCaches(Broadcast broadcast, CacheFinder caches, ChangeLog log, @Nullable String application,
 			Duration maxPause, Supplier<Boolean> reactiveTransactions) {
 		this.broadcast = broadcast;
 		this.caches = caches;
@@ -213,7 +213,7 @@ public final class BroadcastCaches implements BeanFactoryAware, SmartInitializin
 		return this.becomesReady && !ServiceInternals.of(this.broadcast.cluster()).hasBeenReady();
 	}
 
-	public LocalCaches local() {
+	public CacheFinder local() {
 		return this.caches;
 	}
 
@@ -248,7 +248,7 @@ public final class BroadcastCaches implements BeanFactoryAware, SmartInitializin
 	 * Return a cache that an annotation uses, if it is covered.
 	 */
 	public @Nullable CoveredCache resolve(Cache cache) {
-		UsedCaches.Use use = this.caches.resolved(cache);
+		CacheUsage.Use use = this.caches.resolved(cache);
 		return use.covered() ? new CoveredCache(cache, this.log.guard(cache), use.hasLoader()) : null;
 	}
 

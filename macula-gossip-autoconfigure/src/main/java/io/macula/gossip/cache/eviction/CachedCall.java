@@ -2,7 +2,7 @@ package io.macula.gossip.cache.eviction;
 
 import java.lang.reflect.Method;
 
-import io.macula.gossip.broadcast.DeferredSends;
+import io.macula.gossip.broadcast.order.DeferredSends;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.interceptor.CacheOperationInvoker;

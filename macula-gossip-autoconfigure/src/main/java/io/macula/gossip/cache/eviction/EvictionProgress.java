@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.broadcast.Position;
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.broadcast.channel.Statistics;
+import io.macula.gossip.broadcast.order.Position;
 
 /**
  * Knows how far each other instance's evictions have got here, and waits for them. What

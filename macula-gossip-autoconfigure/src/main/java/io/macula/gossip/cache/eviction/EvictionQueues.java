@@ -10,14 +10,14 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.broadcast.channel.Statistics;
 import io.macula.gossip.cache.key.KeyPattern;
 import io.macula.gossip.cache.key.KeySearch;
 import io.macula.gossip.cache.key.UnreadableKeyException;
 import io.macula.gossip.cache.marks.ChangeLog;
 import io.macula.gossip.cache.marks.GuardedStore;
 import io.macula.gossip.concurrent.OwnedThreads;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;

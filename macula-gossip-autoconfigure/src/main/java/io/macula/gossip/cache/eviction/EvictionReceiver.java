@@ -7,10 +7,10 @@ import java.util.Set;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Broadcast;
-import io.macula.gossip.broadcast.Item;
-import io.macula.gossip.broadcast.Receiver;
+import io.macula.gossip.broadcast.channel.Item;
+import io.macula.gossip.broadcast.receive.Receiver;
 import io.macula.gossip.cache.ClusterCaches;
-import io.macula.gossip.cache.coverage.LocalCaches;
+import io.macula.gossip.cache.coverage.CacheFinder;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -33,7 +33,7 @@ final class EvictionReceiver implements Receiver.Positioned {
 
 	private final Broadcast broadcast;
 
-	private final LocalCaches caches;
+	private final CacheFinder caches;
 
 	private final EvictionQueues queues;
 
@@ -47,7 +47,7 @@ final class EvictionReceiver implements Receiver.Positioned {
 	/** The instances that have sent an item since they connected. */
 	private final Set<NodeName> senders = new HashSet<>();
 
-	EvictionReceiver(Broadcast broadcast, LocalCaches caches, EvictionQueues queues, EvictionProgress progress,
+	EvictionReceiver(Broadcast broadcast, CacheFinder caches, EvictionQueues queues, EvictionProgress progress,
 			OrderedEvictions order) {
 		this.broadcast = broadcast;
 		this.caches = caches;

@@ -9,13 +9,13 @@ import java.util.function.Supplier;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Broadcast;
-import io.macula.gossip.broadcast.Item;
-import io.macula.gossip.broadcast.Transactions;
+import io.macula.gossip.broadcast.channel.Item;
+import io.macula.gossip.broadcast.order.Transactions;
 import io.macula.gossip.cache.key.KeyPattern;
 import io.macula.gossip.cache.key.UnreadableKeyException;
 import io.macula.gossip.cache.marks.GuardedStore;
 import io.macula.gossip.cache.marks.ValueOrigin;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 import org.jspecify.annotations.Nullable;
 
 /**

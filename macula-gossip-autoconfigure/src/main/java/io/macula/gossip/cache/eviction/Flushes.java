@@ -12,7 +12,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Broadcast;
-import io.macula.gossip.broadcast.Position;
+import io.macula.gossip.broadcast.order.Position;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.OwnCalls;
 

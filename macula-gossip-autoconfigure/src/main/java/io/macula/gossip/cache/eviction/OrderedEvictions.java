@@ -8,12 +8,12 @@ import java.util.Queue;
 import java.util.Set;
 
 import io.macula.gossip.NodeName;
-import io.macula.gossip.broadcast.Audience;
 import io.macula.gossip.broadcast.Broadcast;
-import io.macula.gossip.broadcast.DeferredSends;
-import io.macula.gossip.broadcast.Evictions;
-import io.macula.gossip.broadcast.Position;
-import io.macula.gossip.broadcast.Transactions;
+import io.macula.gossip.broadcast.channel.Audience;
+import io.macula.gossip.broadcast.order.DeferredSends;
+import io.macula.gossip.broadcast.order.Evictions;
+import io.macula.gossip.broadcast.order.Position;
+import io.macula.gossip.broadcast.order.Transactions;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.cache.ClusterCaches;
-import io.macula.gossip.cache.coverage.LocalCaches;
+import io.macula.gossip.cache.coverage.CacheFinder;
 import org.apache.commons.logging.impl.NoOpLog;
 
 import org.springframework.cache.Cache;
@@ -20,14 +20,14 @@ import org.springframework.cache.CacheManager;
  */
 public class StandaloneCaches implements ClusterCaches {
 
-	private final LocalCaches caches;
+	private final CacheFinder caches;
 
 	/**
 	 * Create the bean.
 	 * @param managers returns the application's cache managers by their bean names
 	 */
 	public StandaloneCaches(Supplier<Map<String, CacheManager>> managers) {
-		this.caches = new LocalCaches(List.of("*"), managers, Set::of, Set::of, Set::of, new NoOpLog());
+		this.caches = new CacheFinder(List.of("*"), managers, Set::of, Set::of, Set::of, new NoOpLog());
 	}
 
 	@Override

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.broadcast.channel.Statistics;
 import io.macula.gossip.cache.key.KeyPattern;
 import io.macula.gossip.cache.store.CacheDecorators;
 import io.macula.gossip.cache.store.StoreKey;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;

@@ -8,7 +8,7 @@ import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-import io.macula.gossip.support.OptionalClass;
+import io.macula.gossip.support.context.OptionalClass;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.scope.ScopedObject;

@@ -3,7 +3,7 @@ package io.macula.gossip.cache.marks;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-import io.macula.gossip.broadcast.Transactions;
+import io.macula.gossip.broadcast.order.Transactions;
 
 /**
  * Counts the clears of a store that has a writer. A write there lasts until its

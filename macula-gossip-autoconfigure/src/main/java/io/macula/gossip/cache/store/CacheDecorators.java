@@ -2,7 +2,7 @@ package io.macula.gossip.cache.store;
 
 import java.util.function.UnaryOperator;
 
-import io.macula.gossip.support.OptionalClass;
+import io.macula.gossip.support.context.OptionalClass;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;

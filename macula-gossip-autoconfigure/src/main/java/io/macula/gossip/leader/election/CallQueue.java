@@ -27,17 +27,17 @@ final class CallQueue {
 
 	private final NodeName self;
 
-	private final Peers peers;
+	private final LinkedInstances peers;
 
-	private final Set<Peer> due = new LinkedHashSet<>();
+	private final Set<LinkedInstance> due = new LinkedHashSet<>();
 
-	private final Set<Peer> unreported = new LinkedHashSet<>();
+	private final Set<LinkedInstance> unreported = new LinkedHashSet<>();
 
 	private long reportedAt;
 
 	private int reportsLeft;
 
-	CallQueue(NodeName self, Peers peers, long now) {
+	CallQueue(NodeName self, LinkedInstances peers, long now) {
 		this.self = self;
 		this.peers = peers;
 		this.reportedAt = now;
@@ -54,7 +54,7 @@ final class CallQueue {
 	/**
 	 * Have a peer confirm a version of the claim, or a later one.
 	 */
-	void require(Peer peer, long version) {
+	void require(LinkedInstance peer, long version) {
 		peer.required = Math.max(peer.required, version);
 		if (!peer.isUpToDate()) {
 			this.due.add(peer);
@@ -70,7 +70,7 @@ final class CallQueue {
 		this.unreported.clear();
 		this.peers.all()
 			.stream()
-			.sorted(Comparator.<Peer, Boolean>comparing((peer) -> peer.name.compareTo(this.self) < 0)
+			.sorted(Comparator.<LinkedInstance, Boolean>comparing((peer) -> peer.name.compareTo(this.self) < 0)
 				.thenComparing((peer) -> peer.name))
 			.forEach(this.unreported::add);
 	}
@@ -78,14 +78,14 @@ final class CallQueue {
 	/**
 	 * A peer gets the claim in a response. If that is lost, the peer calls again.
 	 */
-	void responded(Peer peer) {
+	void responded(LinkedInstance peer) {
 		this.unreported.remove(peer);
 	}
 
 	/**
 	 * A call has ended, or a peer has shown that it is a candidate.
 	 */
-	void review(Peer peer) {
+	void review(LinkedInstance peer) {
 		require(peer, 0);
 	}
 
@@ -93,13 +93,13 @@ final class CallQueue {
 	 * Return the peers to call now.
 	 * @param version that of the current claim
 	 */
-	List<Peer> take(long version, long now) {
-		List<Peer> calls = new ArrayList<>();
+	List<LinkedInstance> take(long version, long now) {
+		List<LinkedInstance> calls = new ArrayList<>();
 		takeDue(calls);
 		if (now - this.reportedAt >= REPORT_INTERVAL.toNanos()) {
 			this.reportsLeft = Math.max(1, this.reportsLeft);
 		}
-		for (Iterator<Peer> next = this.unreported.iterator(); this.reportsLeft > 0 && next.hasNext();) {
+		for (Iterator<LinkedInstance> next = this.unreported.iterator(); this.reportsLeft > 0 && next.hasNext();) {
 			this.reportedAt = now;
 			require(next.next(), version);
 			next.remove();
@@ -109,8 +109,8 @@ final class CallQueue {
 		return calls;
 	}
 
-	private void takeDue(List<Peer> calls) {
-		for (Peer peer : this.due) {
+	private void takeDue(List<LinkedInstance> calls) {
+		for (LinkedInstance peer : this.due) {
 			if (!peer.calling && !peer.isUpToDate() && this.peers.contains(peer)) {
 				peer.calling = true;
 				this.unreported.remove(peer);

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.leader.gate.DeclaredJob;
 import io.macula.gossip.leader.gate.MissedRuns;
+import io.macula.gossip.leader.report.JobState;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * {@link Election}, which ends with the node's name. It has no I/O or thread, and is
  * given the time. Not thread-safe, except for its warnings.
  */
-final class Candidate {
+public final class Candidate {
 
 	private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(2);
 
@@ -85,7 +86,7 @@ final class Candidate {
 	/** How often this instance has come to lead. */
 	private long term;
 
-	Candidate(ElectionSettings settings, Listeners listeners, Log logger, LongSupplier wallClock) {
+	public Candidate(ElectionSettings settings, Listeners listeners, Log logger, LongSupplier wallClock) {
 		this.settings = settings;
 		this.listeners = listeners;
 		this.logger = logger;
@@ -109,7 +110,7 @@ final class Candidate {
 		return this.election != null && this.election.claim().hasTicket();
 	}
 
-	JobState jobs() {
+	public JobState jobs() {
 		return this.jobs;
 	}
 
@@ -117,11 +118,22 @@ final class Candidate {
 		return this.missedRunTracker;
 	}
 
+	public long missedRuns() {
+		return missedRunTracker().missedRuns();
+	}
+
+	/**
+	 * Return whether a job is running here that another instance could start.
+	 */
+	public boolean hasRunningJobs() {
+		return election() != null && !jobs().running().isEmpty();
+	}
+
 	CutOffCheck cutOffCheck() {
 		return this.cutOffCheck;
 	}
 
-	List<String> warnings() {
+	public List<String> warnings() {
 		return Stream
 			.of(this.warnings.current(), this.missedRunTracker.current(), this.minorityWait.warnings(),
 					this.cutOffCheck.warnings())
@@ -256,7 +268,7 @@ final class Candidate {
 	 * Return whether a stopping instance has finished its handover, and the others know
 	 * its last runs.
 	 */
-	boolean mayLeave(long now) {
+	public boolean mayLeave(long now) {
 		return this.handover == null && (this.election == null || this.election.isReported()
 				|| this.handedOverAt == null || now - this.handedOverAt >= CONFIRMATION_TIMEOUT.toNanos());
 	}
@@ -264,7 +276,7 @@ final class Candidate {
 	/**
 	 * Return whether no job is running here, and the others know that if one has.
 	 */
-	boolean hasReportedLastRun() {
+	public boolean hasReportedLastRun() {
 		return this.election == null || (this.jobs.running().isEmpty()
 				&& ((this.handover == null && this.handedOverAt == null) || this.election.isReported()));
 	}
@@ -272,11 +284,11 @@ final class Candidate {
 	/**
 	 * The node is about to leave.
 	 */
-	void leaving() {
+	public void leaving() {
 		if (this.election != null && !this.election.peers().isEmpty() && !this.jobs.running().isEmpty()) {
 			this.logger.info(
 					"Leaving although the @LeaderOnly methods %s are still running. The next leader skips them for %d s."
-						.formatted(new TreeSet<>(this.jobs.running()), Handover.TIMEOUT.toSeconds()));
+						.formatted(new TreeSet<>(this.jobs.running()), JobState.HANDOVER_TIMEOUT.toSeconds()));
 		}
 	}
 
@@ -393,7 +405,7 @@ final class Candidate {
 	/**
 	 * The application's listeners for leadership events.
 	 */
-	interface Listeners {
+	public interface Listeners {
 
 		/**
 		 * Queue a granted or revoked event.

@@ -8,6 +8,7 @@ import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.IntegerTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
+import io.macula.gossip.leader.report.JobReport;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the election reads of the cluster. No method blocks on the network.
  */
-interface ClusterState {
+public interface ClusterState {
 
 	/**
 	 * Return the state whose change needs a decision.
@@ -92,7 +92,7 @@ interface ClusterState {
 	 */
 	record Inputs(@Nullable NodeName self, List<GossipNode> nodes, boolean ready) {
 
-		static final Inputs NONE = new Inputs(null, List.of(), false);
+		public static final Inputs NONE = new Inputs(null, List.of(), false);
 
 		public Inputs {
 			// An application's own service may change its list in place

@@ -8,6 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.leader.report.JobReport;
+import io.macula.gossip.leader.report.JobState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +42,7 @@ final class Election {
 
 	private final String environment;
 
-	private final Peers peers = new Peers();
+	private final LinkedInstances peers = new LinkedInstances();
 
 	private final OtherLeaders otherLeaders;
 
@@ -127,7 +129,7 @@ final class Election {
 		return this.otherLeaders;
 	}
 
-	private Claim claimFor(Peer peer) {
+	private Claim claimFor(LinkedInstance peer) {
 		return this.claim.with(this.jobs.reportFor(peer, this.leader));
 	}
 
@@ -179,7 +181,7 @@ final class Election {
 	 * Return whether every peer has confirmed what concerns it.
 	 */
 	boolean isReported() {
-		return this.peers.all().stream().allMatch(Peer::isUpToDate);
+		return this.peers.all().stream().allMatch(LinkedInstance::isUpToDate);
 	}
 
 	/**
@@ -328,7 +330,7 @@ final class Election {
 		if (preferred != null && abstains() && !isLeading(preferred)) {
 			preferred = null;
 		}
-		Peer previous = (this.votedFor != null) ? this.peers.get(this.votedFor) : null;
+		LinkedInstance previous = (this.votedFor != null) ? this.peers.get(this.votedFor) : null;
 		boolean free = previous == null || previous.claim == null
 				|| (this.withdrawnVersion != 0 && previous.confirmed >= this.withdrawnVersion);
 		if (free || Objects.equals(preferred, this.votedFor)) {
@@ -349,7 +351,7 @@ final class Election {
 	 */
 	private boolean abstains() {
 		return this.stopping && this.settings.minimumNodes() > 1
-				&& this.peers.all().stream().filter(Peer::isStaying).count() >= this.settings.minimumNodes();
+				&& this.peers.all().stream().filter(LinkedInstance::isStaying).count() >= this.settings.minimumNodes();
 	}
 
 	/**
@@ -413,7 +415,7 @@ final class Election {
 	 * Return whether a peer has confirmed a version of the claim, or is no candidate.
 	 */
 	boolean hasConfirmed(NodeName node, long version) {
-		Peer peer = this.peers.get(node);
+		LinkedInstance peer = this.peers.get(node);
 		return peer == null || peer.absent || peer.confirmed >= version;
 	}
 
@@ -455,7 +457,7 @@ final class Election {
 	 * @return the response, or {@code null} while the node is not among the links
 	 */
 	@Nullable Claim received(NodeName node, Claim claim) {
-		Peer peer = this.peers.get(node);
+		LinkedInstance peer = this.peers.get(node);
 		if (peer == null) {
 			return null;
 		}
@@ -492,11 +494,11 @@ final class Election {
 	/**
 	 * Have a peer confirm the current claim, or a later one.
 	 */
-	private void require(Peer peer) {
+	private void require(LinkedInstance peer) {
 		this.calls.require(peer, this.claim.version());
 	}
 
-	private void record(Peer peer, Claim claim) {
+	private void record(LinkedInstance peer, Claim claim) {
 		peer.absent = false;
 		peer.received++;
 		this.jobs.received(peer, claim, this.steppedAt);
@@ -532,7 +534,7 @@ final class Election {
 		return this.peers.all().stream().allMatch(this::isConfirmed);
 	}
 
-	private boolean isConfirmed(Peer peer) {
+	private boolean isConfirmed(LinkedInstance peer) {
 		return peer.absent || peer.confirmed >= this.ticketVersion;
 	}
 
@@ -581,7 +583,7 @@ final class Election {
 	 * Change the vote, and send it to the peers that act on the change.
 	 * @param counted the peer whose own claim may have changed the reach
 	 */
-	private void setVote(@Nullable NodeName candidate, boolean leading, @Nullable Peer counted) {
+	private void setVote(@Nullable NodeName candidate, boolean leading, @Nullable LinkedInstance counted) {
 		Vote vote = new Vote(candidate, leading, reach(), reach() >= this.settings.minimumNodes(),
 				this.environment.isEmpty() ? environmentOf(candidate) : this.environment);
 		Vote before = ownVote();
@@ -612,7 +614,7 @@ final class Election {
 	 * Return the environment of a candidate that votes for itself.
 	 */
 	private String environmentOf(@Nullable NodeName candidate) {
-		Peer peer = (candidate != null) ? this.peers.get(candidate) : null;
+		LinkedInstance peer = (candidate != null) ? this.peers.get(candidate) : null;
 		Vote vote = (peer != null && peer.claim != null) ? peer.claim.vote() : null;
 		return (vote != null && Objects.equals(vote.candidate(), candidate)) ? vote.environment() : "";
 	}
@@ -625,7 +627,7 @@ final class Election {
 	 * @param claim the claim
 	 * @param received how many claims had come from the node
 	 */
-	record Call(NodeName node, Peer peer, Claim claim, long received) {
+	record Call(NodeName node, LinkedInstance peer, Claim claim, long received) {
 	}
 
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Lets a job begin by the state of the election, and tells the other candidates of its
  * start and end at once. It shares the runner's lock. Thread-safe.
  */
-final class ElectionJobGate implements JobGate {
+public final class ElectionJobGate implements JobGate {
 
 	private final Runner runner;
 
@@ -24,7 +24,7 @@ final class ElectionJobGate implements JobGate {
 	/** The bean's answer, which a test may have stubbed. */
 	private final BooleanSupplier leader;
 
-	ElectionJobGate(Runner runner, ElectionLoop loop, BooleanSupplier leader) {
+	public ElectionJobGate(Runner runner, ElectionLoop loop, BooleanSupplier leader) {
 		this.runner = runner;
 		this.loop = loop;
 		this.candidate = loop.candidate();
@@ -185,7 +185,7 @@ final class ElectionJobGate implements JobGate {
 	/**
 	 * Owns the threads and the network. It is also the lock of the election.
 	 */
-	interface Runner {
+	public interface Runner {
 
 		String clusterName();
 

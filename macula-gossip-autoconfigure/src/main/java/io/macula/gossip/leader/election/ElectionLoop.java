@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.broadcast.Audience;
+import io.macula.gossip.broadcast.channel.Audience;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +20,17 @@ import org.jspecify.annotations.Nullable;
  * no I/O or thread, and is given its clock, so the simulation runs it too. Not
  * thread-safe, except for {@link #isLeader()}, {@link #leader()} and {@link #closing()}.
  */
-final class ElectionLoop {
+public final class ElectionLoop {
+
+	/**
+	 * The longest time for which {@link #isLeadInDoubt()} holds.
+	 */
+	public static final Duration PAUSE_CHECK_TIMEOUT = PauseCheck.TIMEOUT;
+
+	/**
+	 * The longest time for which {@link #hasLostLeader()} holds.
+	 */
+	public static final Duration LOST_LEADER_TIMEOUT = LostLeaders.TIMEOUT;
 
 	private static final Duration FIRST_ELECTION = Duration.ofSeconds(30);
 
@@ -64,7 +74,7 @@ final class ElectionLoop {
 	 */
 	private volatile Outcome outcome = new Outcome(null, false, 0);
 
-	ElectionLoop(ElectionSettings settings, ClusterState cluster, Audience instances, Candidate candidate,
+	public ElectionLoop(ElectionSettings settings, ClusterState cluster, Audience instances, Candidate candidate,
 			LeaderObserver observer, LongSupplier clock) {
 		this.settings = settings;
 		this.cluster = cluster;
@@ -85,7 +95,7 @@ final class ElectionLoop {
 		return this.clock.getAsLong();
 	}
 
-	boolean isLeader() {
+	public boolean isLeader() {
 		Boolean override = this.override;
 		Outcome outcome = this.outcome;
 		return (override != null) ? override : outcome.self() && isFresh(outcome);
@@ -98,7 +108,7 @@ final class ElectionLoop {
 		return this.outcome.self();
 	}
 
-	@Nullable NodeName leader() {
+	public @Nullable NodeName leader() {
 		Outcome outcome = this.outcome;
 		return isFresh(outcome) ? outcome.leader() : null;
 	}
@@ -110,11 +120,11 @@ final class ElectionLoop {
 	/**
 	 * Return the decision of a test that has replaced the election, if any.
 	 */
-	@Nullable Boolean override() {
+	public @Nullable Boolean override() {
 		return this.override;
 	}
 
-	void override(boolean leader) {
+	public void override(boolean leader) {
 		this.override = leader;
 	}
 
@@ -122,7 +132,7 @@ final class ElectionLoop {
 	 * Return whether a job must wait, because this leader was paused and does not know
 	 * yet if it still leads.
 	 */
-	boolean isLeadInDoubt() {
+	public boolean isLeadInDoubt() {
 		return this.override == null && this.candidate.isLeadInDoubt(now());
 	}
 
@@ -169,7 +179,7 @@ final class ElectionLoop {
 	 * Return whether the leader's link has closed, and this instance may have to take
 	 * over.
 	 */
-	boolean hasLostLeader() {
+	public boolean hasLostLeader() {
 		NodeName leader = leader();
 		return mayComeToLead() && (this.candidate.hasLostLeader() || (leader != null && hasJustGoneDown(leader)));
 	}
@@ -190,11 +200,11 @@ final class ElectionLoop {
 		return this.cluster.isOff();
 	}
 
-	boolean isRunning() {
+	public boolean isRunning() {
 		return this.running;
 	}
 
-	void start() {
+	public void start() {
 		this.started = true;
 		this.running = true;
 	}
@@ -203,7 +213,7 @@ final class ElectionLoop {
 	 * Note for the next decision that the context has begun to close. The successor is
 	 * usually elected during the drain, before {@link #stop()}.
 	 */
-	void closing() {
+	public void closing() {
 		this.closing = true;
 	}
 
@@ -211,7 +221,7 @@ final class ElectionLoop {
 	 * Step down. The election continues until the node leaves, so that the successor
 	 * knows which jobs are still running.
 	 */
-	void stop() {
+	public void stop() {
 		this.running = false;
 		decide();
 		if (this.candidate.election() != null) {
@@ -222,14 +232,14 @@ final class ElectionLoop {
 	/**
 	 * Queue behind the others, if this node leads. A decision must follow.
 	 */
-	void stepDown() {
+	public void stepDown() {
 		Election election = this.candidate.election();
 		if (election != null && isLeader()) {
 			election.dropTicket();
 		}
 	}
 
-	void tick() {
+	public void tick() {
 		if (!keepAwake() || this.candidate.isStepDue(now())) {
 			decide();
 		}
@@ -253,7 +263,7 @@ final class ElectionLoop {
 		return (this.override == null) ? this.cluster.read() : ClusterState.Inputs.NONE;
 	}
 
-	void decide() {
+	public void decide() {
 		boolean elects = this.override == null && this.settings.candidate();
 		// This question scans all members, and a ticket makes it irrelevant
 		boolean connecting = elects && !this.candidate.hasTicket() && this.cluster.isConnecting();
@@ -297,7 +307,7 @@ final class ElectionLoop {
 	/**
 	 * Return the calls to make now. Pass the result of each to {@link #completed}.
 	 */
-	List<Call> takeCalls() {
+	public List<Call> takeCalls() {
 		Election election = this.candidate.election();
 		return (election != null) ? election.takeCalls(now()).stream().map((call) -> new Call(election, call)).toList()
 				: List.of();
@@ -309,7 +319,7 @@ final class ElectionLoop {
 	 * @param absent whether it has failed because the node is no candidate
 	 * @return whether a decision should follow soon; a tick retries other failures
 	 */
-	boolean completed(Call call, @Nullable Term response, boolean absent) {
+	public boolean completed(Call call, @Nullable Term response, boolean absent) {
 		Claim claim = Claim.read(response);
 		if (claim != null) {
 			call.election().confirmed(call.content(), claim);
@@ -323,7 +333,7 @@ final class ElectionLoop {
 	/**
 	 * Respond to another node's claim. A decision should follow soon.
 	 */
-	Term respond(NodeName node, @Nullable Term request) {
+	public Term respond(NodeName node, @Nullable Term request) {
 		Claim claim = Claim.read(request);
 		if (!keepAwake()) {
 			decide();
@@ -346,13 +356,13 @@ final class ElectionLoop {
 	 * @param election the election that it belongs to, which may have ended
 	 * @param content the node and the claim
 	 */
-	record Call(Election election, Election.Call content) {
+	public record Call(Election election, Election.Call content) {
 
-		NodeName node() {
+		public NodeName node() {
 			return this.content.node();
 		}
 
-		Term request() {
+		public Term request() {
 			return this.content.claim().toTerm();
 		}
 

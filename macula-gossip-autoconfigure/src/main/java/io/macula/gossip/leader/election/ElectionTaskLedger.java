@@ -6,6 +6,8 @@ import io.macula.gossip.leader.gate.DeclaredJob;
 import io.macula.gossip.leader.gate.MissedRuns;
 import io.macula.gossip.leader.gate.TaskLedger;
 import io.macula.gossip.leader.gate.TaskName;
+import io.macula.gossip.leader.report.JobState;
+import io.macula.gossip.leader.report.TaskTimes;
 import org.jspecify.annotations.Nullable;
 
 /**

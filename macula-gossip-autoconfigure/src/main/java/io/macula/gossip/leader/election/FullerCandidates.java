@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Objects;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.leader.report.JobInventory;
+import io.macula.gossip.leader.report.JobState;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

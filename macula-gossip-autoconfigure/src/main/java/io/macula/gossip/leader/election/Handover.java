@@ -1,8 +1,8 @@
 package io.macula.gossip.leader.election;
 
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import io.macula.gossip.leader.report.JobState;
 import org.apache.commons.logging.Log;
 
 /**
@@ -17,30 +17,26 @@ import org.apache.commons.logging.Log;
 record Handover(Election election, long since, CompletableFuture<?> revoked) {
 
 	/**
-	 * Below the 30 s that Spring Boot allows for a shutdown phase.
-	 */
-	static final Duration TIMEOUT = Duration.ofSeconds(20);
-
-	/**
 	 * Let the successor start once the listeners have returned, or the time is up. It
 	 * skips the jobs that are still running here.
 	 * @return whether the handover has ended
 	 */
 	boolean tryEnd(Candidate.Listeners events, JobState jobs, Log logger, long now) {
-		if (now - this.since >= TIMEOUT.toNanos()) {
+		if (now - this.since >= JobState.HANDOVER_TIMEOUT.toNanos()) {
 			logger.debug("The handover has reached its timeout");
 		}
 		if (this.revoked.isDone()) {
 			this.election.released();
 		}
-		if ((!this.revoked.isDone() || !jobs.running().isEmpty()) && now - this.since < TIMEOUT.toNanos()) {
+		if ((!this.revoked.isDone() || !jobs.running().isEmpty())
+				&& now - this.since < JobState.HANDOVER_TIMEOUT.toNanos()) {
 			return false;
 		}
 		String listener = this.revoked.isDone() ? null : events.leaveBehind();
 		if (listener != null) {
 			logger.warn(
 					"Handing over leadership although %s has not returned within %d s. Run long tasks on a thread of their own."
-						.formatted(listener, TIMEOUT.toSeconds()));
+						.formatted(listener, JobState.HANDOVER_TIMEOUT.toSeconds()));
 		}
 		this.election.released();
 		return true;

@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.leader.report.JobReport;
+import io.macula.gossip.leader.report.JobState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class JobExchange {
 
-	private final Peers peers;
+	private final LinkedInstances peers;
 
 	private final JobState jobs;
 
-	JobExchange(Peers peers, JobState jobs) {
+	JobExchange(LinkedInstances peers, JobState jobs) {
 		this.peers = peers;
 		this.jobs = jobs;
 	}
@@ -29,7 +31,7 @@ final class JobExchange {
 	 * Return the report to send to a peer. A leader reports no running jobs, because no
 	 * other node starts one, and a report at each run would load the network.
 	 */
-	JobReport reportFor(Peer peer, boolean leader) {
+	JobReport reportFor(LinkedInstance peer, boolean leader) {
 		return new JobReport(peer.startedJobs, leader ? Set.of() : this.jobs.running(), this.jobs.inventory(),
 				this.jobs.isHoldingCalls(), this.jobs.taskTimes().report());
 	}
@@ -40,7 +42,7 @@ final class JobExchange {
 	 */
 	boolean started(String job) {
 		boolean news = false;
-		for (Peer peer : this.peers.all()) {
+		for (LinkedInstance peer : this.peers.all()) {
 			news |= peer.startedJobs.add(job);
 		}
 		return news;
@@ -49,7 +51,7 @@ final class JobExchange {
 	/**
 	 * A peer has sent a claim, which has not been stored yet.
 	 */
-	void received(Peer peer, Claim claim, long now) {
+	void received(LinkedInstance peer, Claim claim, long now) {
 		if (peer.isNews(claim) && (peer.claim == null || peer.claim.jobs().running().isEmpty())) {
 			peer.runningSince = now;
 		}
@@ -91,10 +93,11 @@ final class JobExchange {
 	boolean awaitsUnknownJobs(long now) {
 		return this.peers.all()
 			.stream()
-			.anyMatch((peer) -> now - peer.runningSince < Handover.TIMEOUT.toNanos() && !unknownJobs(peer).isEmpty());
+			.anyMatch((peer) -> now - peer.runningSince < JobState.HANDOVER_TIMEOUT.toNanos()
+					&& !unknownJobs(peer).isEmpty());
 	}
 
-	private Set<String> unknownJobs(Peer peer) {
+	private Set<String> unknownJobs(LinkedInstance peer) {
 		JobReport report = (peer.claim != null) ? peer.claim.jobs() : JobReport.EMPTY;
 		Set<String> unknown = new HashSet<>(report.running());
 		unknown.removeAll(this.jobs.declared().keySet());
@@ -107,7 +110,7 @@ final class JobExchange {
 	 * Return the last report of another candidate, or {@code null} if there is none.
 	 */
 	@Nullable JobReport reportOf(NodeName node) {
-		Peer peer = this.peers.get(node);
+		LinkedInstance peer = this.peers.get(node);
 		return (peer != null && peer.claim != null) ? peer.claim.jobs() : null;
 	}
 

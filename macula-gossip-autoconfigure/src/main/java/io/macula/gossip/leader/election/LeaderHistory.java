@@ -18,7 +18,7 @@ final class LeaderHistory {
 
 	private static final int MAX_LOST = 1024;
 
-	private final Peers peers;
+	private final LinkedInstances peers;
 
 	/** The candidates that went down without leaving. They may lead elsewhere. */
 	private final Set<NodeName> lost = new HashSet<>();
@@ -31,7 +31,7 @@ final class LeaderHistory {
 	/** Whether the last other leader stepped down while it was linked. */
 	private boolean handedOver;
 
-	LeaderHistory(Peers peers) {
+	LeaderHistory(LinkedInstances peers) {
 		this.peers = peers;
 	}
 
@@ -39,7 +39,7 @@ final class LeaderHistory {
 	 * A peer has sent a new claim, which has not been stored yet.
 	 * @param rival whether it leads beside this node
 	 */
-	void received(Peer peer, Claim claim, boolean rival) {
+	void received(LinkedInstance peer, Claim claim, boolean rival) {
 		if (claim.leading() || (peer.claim != null && peer.claim.leading())) {
 			this.handedOver = !claim.leading();
 		}
@@ -54,7 +54,7 @@ final class LeaderHistory {
 	 * A peer's vote names a node that leads beside this one.
 	 */
 	void rivalReported(NodeName node) {
-		Peer peer = this.peers.get(node);
+		LinkedInstance peer = this.peers.get(node);
 		if (peer == null || !peer.rival) {
 			this.rivals.add(node);
 		}
@@ -69,7 +69,7 @@ final class LeaderHistory {
 		}
 		this.links = links;
 		this.lost.removeIf(links::containsKey);
-		for (Peer peer : this.peers.all()) {
+		for (LinkedInstance peer : this.peers.all()) {
 			if (!peer.absent && !links.containsKey(peer.name) && !left.test(peer.name) && this.lost.size() < MAX_LOST) {
 				this.lost.add(peer.name);
 			}

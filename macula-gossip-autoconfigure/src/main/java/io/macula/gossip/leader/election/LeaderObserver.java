@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
  * candidate counts it. While a leader responds, it asks no other instance. Polled by one
  * thread at a time, and read on any.
  */
-final class LeaderObserver {
+public final class LeaderObserver {
 
 	/**
 	 * Asks a candidate whether it is the leader.
 	 */
-	static final AtomTerm QUERY = AtomTerm.of("leading");
+	public static final AtomTerm QUERY = AtomTerm.of("leading");
 
 	private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -39,7 +39,7 @@ final class LeaderObserver {
 
 	private @Nullable Long polledAt;
 
-	LeaderObserver(Function<NodeName, CompletableFuture<@Nullable Term>> query) {
+	public LeaderObserver(Function<NodeName, CompletableFuture<@Nullable Term>> query) {
 		this.query = query;
 	}
 

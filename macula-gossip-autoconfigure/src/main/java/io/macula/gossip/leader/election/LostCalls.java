@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
+import io.macula.gossip.leader.report.JobState;
 import org.apache.commons.logging.Log;
 
 /**

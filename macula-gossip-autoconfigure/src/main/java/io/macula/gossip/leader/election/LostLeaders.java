@@ -32,7 +32,7 @@ final class LostLeaders {
 	 * @param links the real ones
 	 */
 	Map<NodeName, ?> addTo(Map<NodeName, ?> links, Election election, ClusterState cluster, long now) {
-		for (Peer leader : election.otherLeaders().linked()) {
+		for (LinkedInstance leader : election.otherLeaders().linked()) {
 			if (links.containsKey(leader.name)) {
 				cluster.prepareRefusalCheck(leader.name);
 			}

@@ -10,7 +10,9 @@ import java.util.concurrent.atomic.LongAdder;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.leader.gate.DeclaredJob;
 import io.macula.gossip.leader.gate.MissedRuns;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.leader.report.JobReport;
+import io.macula.gossip.leader.report.JobState;
+import io.macula.gossip.support.logging.LogText;
 import org.apache.commons.logging.Log;
 
 /**

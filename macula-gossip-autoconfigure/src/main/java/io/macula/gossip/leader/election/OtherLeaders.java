@@ -16,9 +16,9 @@ final class OtherLeaders {
 
 	private final NodeName self;
 
-	private final Peers peers;
+	private final LinkedInstances peers;
 
-	OtherLeaders(NodeName self, Peers peers) {
+	OtherLeaders(NodeName self, LinkedInstances peers) {
 		this.self = self;
 		this.peers = peers;
 	}
@@ -38,7 +38,7 @@ final class OtherLeaders {
 	/**
 	 * Return the peers that lead, or are still stepping down.
 	 */
-	List<Peer> linked() {
+	List<LinkedInstance> linked() {
 		return this.peers.leaders().map((entry) -> Objects.requireNonNull(this.peers.get(entry.getKey()))).toList();
 	}
 

@@ -158,7 +158,7 @@ public record Caller(Kind kind, @Nullable TaskRun run, @Nullable GossipEvent eve
 	/**
 	 * Read the caller outside all other advice.
 	 */
-	static @Nullable Object mark(MethodInvocation call) throws Throwable {
+	public static @Nullable Object mark(MethodInvocation call) throws Throwable {
 		of((ProxyMethodInvocation) call);
 		return call.proceed();
 	}

@@ -28,7 +28,7 @@ public final class Job {
 
 	private final boolean async;
 
-	Job(String bean, Method method, ConfigurableListableBeanFactory beans) {
+	public Job(String bean, Method method, ConfigurableListableBeanFactory beans) {
 		this.name = Stream.of(method.getParameterTypes())
 			.limit(ReactiveMethod.parameterCount(method))
 			.map(Class::getSimpleName)
@@ -53,7 +53,7 @@ public final class Job {
 	/**
 	 * Return the name by which all instances know this job.
 	 */
-	String name() {
+	public String name() {
 		return this.name;
 	}
 

@@ -7,26 +7,26 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /**
- * The {@link JobRuns} of all jobs. Those of a lazy bean appear after the meters are
+ * The {@link RunCounters} of all jobs. Those of a lazy bean appear after the meters are
  * bound. Thread-safe.
  */
-final class JobStatistics {
+public final class JobStatistics {
 
-	private final Map<String, JobRuns> jobs = new ConcurrentHashMap<>();
+	private final Map<String, RunCounters> jobs = new ConcurrentHashMap<>();
 
-	private final List<Consumer<JobRuns>> observers = new CopyOnWriteArrayList<>();
+	private final List<Consumer<RunCounters>> observers = new CopyOnWriteArrayList<>();
 
-	JobRuns of(Job job) {
-		JobRuns known = this.jobs.get(job.name());
+	public RunCounters of(Job job) {
+		RunCounters known = this.jobs.get(job.name());
 		if (known != null) {
 			return known;
 		}
-		JobRuns runs = this.jobs.computeIfAbsent(job.name(), JobRuns::new);
+		RunCounters runs = this.jobs.computeIfAbsent(job.name(), RunCounters::new);
 		this.observers.forEach((observer) -> observer.accept(runs));
 		return runs;
 	}
 
-	void observe(Consumer<JobRuns> observer) {
+	public void observe(Consumer<RunCounters> observer) {
 		this.observers.add(observer);
 		this.jobs.values().forEach(observer);
 	}

@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.leader.gate.JobGate;
-import io.macula.gossip.support.OptionalClass;
+import io.macula.gossip.support.context.OptionalClass;
 import reactor.core.scheduler.Schedulers;
 
 /**

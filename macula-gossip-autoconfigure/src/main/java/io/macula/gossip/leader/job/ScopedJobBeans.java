@@ -13,17 +13,17 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
  * schedules the bean's proxy but looks for the bean itself then, so the jobs would keep
  * running. Thread-safe.
  */
-final class ScopedJobBeans {
+public final class ScopedJobBeans {
 
 	private final BeanFactory beans;
 
 	private final Map<Object, Object> proxies = new IdentityHashMap<>();
 
-	ScopedJobBeans(BeanFactory beans) {
+	public ScopedJobBeans(BeanFactory beans) {
 		this.beans = beans;
 	}
 
-	void created(String name, Object proxy) {
+	public void created(String name, Object proxy) {
 		if (this.beans.containsBean(name) && !this.beans.isSingleton(name) && !this.beans.isPrototype(name)) {
 			synchronized (this.proxies) {
 				this.proxies.put(targetOf(proxy), proxy);
@@ -31,7 +31,7 @@ final class ScopedJobBeans {
 		}
 	}
 
-	void destroyed(String name, Object bean) {
+	public void destroyed(String name, Object bean) {
 		Object proxy;
 		synchronized (this.proxies) {
 			proxy = this.proxies.remove(targetOf(bean));
@@ -48,7 +48,7 @@ final class ScopedJobBeans {
 	/**
 	 * Return a bean without its proxies.
 	 */
-	static Object targetOf(Object bean) {
+	public static Object targetOf(Object bean) {
 		Object target = AopProxyUtils.getSingletonTarget(bean);
 		return (target != null) ? targetOf(target) : bean;
 	}

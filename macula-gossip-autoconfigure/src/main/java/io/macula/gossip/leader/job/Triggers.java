@@ -61,7 +61,7 @@ public record Triggers(boolean startUpCall, boolean once, boolean recurring) {
 		return new Triggers(isStartUpCall(method), once, recurring);
 	}
 
-	static boolean isSchedulingEnabled(ConfigurableListableBeanFactory beans) {
+	public static boolean isSchedulingEnabled(ConfigurableListableBeanFactory beans) {
 		// By type, because the bean's name differs between Spring 6 and 7
 		return beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, false, false).length > 0;
 	}

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.broadcast.channel.Statistics;
 import io.macula.gossip.cache.key.KeyPattern;
 import io.macula.gossip.cache.marks.ChangeLog;
 import io.macula.gossip.cache.marks.GuardedStore;

@@ -3,10 +3,10 @@ package io.macula.gossip.cache.eviction;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.broadcast.channel.Statistics;
 import io.macula.gossip.cache.key.KeyPattern;
 import io.macula.gossip.cache.marks.ChangeLog;
-import io.macula.gossip.support.MissingHints;
+import io.macula.gossip.support.conversion.MissingHints;
 import io.macula.gossip.testing.ChildProcess;
 import org.junit.jupiter.api.Test;
 

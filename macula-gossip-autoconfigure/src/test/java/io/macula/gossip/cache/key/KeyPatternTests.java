@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-import io.macula.gossip.broadcast.Statistics;
+import io.macula.gossip.broadcast.channel.Statistics;
 import io.macula.gossip.cache.eviction.EvictionQueues;
 import io.macula.gossip.cache.marks.ChangeLog;
 import org.junit.jupiter.api.Test;

@@ -11,8 +11,9 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.broadcast.Audience;
+import io.macula.gossip.broadcast.channel.Audience;
 import io.macula.gossip.leader.gate.JobGate;
+import io.macula.gossip.leader.report.JobReport;
 import org.apache.commons.logging.Log;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

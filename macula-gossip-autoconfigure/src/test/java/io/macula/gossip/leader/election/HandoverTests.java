@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.leader.report.JobReport;
+import io.macula.gossip.leader.report.JobState;
 import io.macula.gossip.testing.HandoverLog;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.impl.NoOpLog;
@@ -44,7 +46,8 @@ class HandoverTests {
 	void timeoutShouldBeLoggedEvenIfNoListenerIsRunning() {
 		Log logger = mock();
 		Handover handover = new Handover(mock(), 0, new CompletableFuture<>());
-		assertThat(handover.tryEnd(mock(), new JobState(() -> 0), logger, Handover.TIMEOUT.toNanos())).isTrue();
+		assertThat(handover.tryEnd(mock(), new JobState(() -> 0), logger, JobState.HANDOVER_TIMEOUT.toNanos()))
+			.isTrue();
 		then(logger).should().debug(HandoverLog.TIMED_OUT);
 	}
 

@@ -18,9 +18,10 @@ import java.util.function.Consumer;
 
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.broadcast.Audience;
+import io.macula.gossip.broadcast.channel.Audience;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.leader.gate.JobGate;
+import io.macula.gossip.leader.report.JobState;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.impl.NoOpLog;
 
@@ -303,7 +304,7 @@ final class SimulatedElection {
 	}
 
 	/**
-	 * A simulated node, which stands in for both {@link ElectionRunner} and the cluster
+	 * A simulated node, which stands in for both {@code ElectionRunner} and the cluster
 	 * service.
 	 */
 	final class Node implements ClusterState, ElectionJobGate.Runner, Candidate.Listeners {

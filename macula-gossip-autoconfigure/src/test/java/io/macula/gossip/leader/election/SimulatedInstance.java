@@ -9,9 +9,9 @@ import java.util.function.LongSupplier;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.leader.job.CallAdmission;
 import io.macula.gossip.leader.job.Caller;
 import io.macula.gossip.leader.job.Job;
-import io.macula.gossip.leader.job.LeaderJobs;
 import io.macula.gossip.leader.job.NodeDown;
 import io.macula.gossip.leader.job.Triggers;
 import io.macula.gossip.leader.task.TaskRun;
@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * An application instance on a simulated node. The instance triggers its jobs as Spring
- * does, and {@link LeaderJobs} decides whether to run or skip each triggered job.
+ * does, and {@link CallAdmission} decides whether to run or skip each triggered job.
  */
 final class SimulatedInstance {
 
@@ -51,7 +51,7 @@ final class SimulatedInstance {
 
 	private final Job listener = new Job("release", new Triggers(false, false, false));
 
-	private final LeaderJobs rules;
+	private final CallAdmission rules;
 
 	/** Records each run that is waiting for the others to learn of it. */
 	private final Map<TaskRun, Runnable> announced = new LinkedHashMap<>();
@@ -61,7 +61,7 @@ final class SimulatedInstance {
 		this.clock = cluster::millis;
 		this.startedAt = now();
 		this.scheduler = new SimulatedScheduler(threads);
-		this.rules = new LeaderJobs((afterStep) -> {
+		this.rules = new CallAdmission((afterStep) -> {
 			this.node.afterStep = afterStep;
 			return this.node.gate;
 		}, (task) -> this.startUpThread.schedule(now(), task), (task) -> this.listenerThread.schedule(now(), task),

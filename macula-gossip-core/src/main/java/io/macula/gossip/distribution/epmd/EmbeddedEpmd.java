@@ -19,7 +19,7 @@ import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.distribution.epmd.EpmdException.Reason;
 import io.macula.gossip.net.ListeningScope;
 import io.macula.gossip.net.QuietClose;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 import org.jspecify.annotations.Nullable;
 
 /**

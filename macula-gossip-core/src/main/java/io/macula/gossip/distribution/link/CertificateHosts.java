@@ -14,7 +14,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 import io.macula.gossip.net.IpLiteral;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -32,7 +32,7 @@ import io.macula.gossip.distribution.frame.ProgressTrackingOutput;
 import io.macula.gossip.distribution.handshake.Cookie;
 import io.macula.gossip.distribution.handshake.HandshakeNode;
 import io.macula.gossip.etf.MalformedTermException;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

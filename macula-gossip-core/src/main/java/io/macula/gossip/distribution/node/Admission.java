@@ -27,7 +27,7 @@ import io.macula.gossip.distribution.link.ListenerThread;
 import io.macula.gossip.distribution.process.Prober;
 import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.net.QuietClose;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

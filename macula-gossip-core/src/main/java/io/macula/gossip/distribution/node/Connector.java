@@ -40,7 +40,7 @@ import io.macula.gossip.net.LikelyCauses;
 import io.macula.gossip.net.NamedHost;
 import io.macula.gossip.net.SocketErrors;
 import io.macula.gossip.net.Sockets;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,7 +12,7 @@ import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.DistributionSettings;
 import io.macula.gossip.net.QuietClose;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.LogThrottle;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

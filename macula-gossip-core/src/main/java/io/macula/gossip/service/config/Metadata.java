@@ -15,7 +15,7 @@ import io.macula.gossip.etf.TermEncoder;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.membership.PublishedMetadata;
 import io.macula.gossip.membership.Readiness;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 import org.jspecify.annotations.Nullable;
 
 /**

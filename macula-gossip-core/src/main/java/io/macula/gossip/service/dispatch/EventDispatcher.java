@@ -20,8 +20,8 @@ import io.macula.gossip.concurrent.SerialQueue;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import io.macula.gossip.support.DeliveredEvent;
-import io.macula.gossip.support.ListenerWatch;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.ListenerWatch;
+import io.macula.gossip.support.logging.LogText;
 import org.apache.commons.logging.Log;
 
 /**

@@ -15,7 +15,7 @@ import io.macula.gossip.GossipEvent;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
-import io.macula.gossip.support.ListenerWatch;
+import io.macula.gossip.support.logging.ListenerWatch;
 import io.macula.gossip.transport.Transport;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import io.macula.gossip.service.diagnostics.RateLimitedLog.Kind;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 import org.jspecify.annotations.Nullable;
 
 /**

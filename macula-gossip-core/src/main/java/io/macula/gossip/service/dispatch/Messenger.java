@@ -21,9 +21,9 @@ import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
-import io.macula.gossip.support.LogText;
 import io.macula.gossip.support.ProcessDirectory;
 import io.macula.gossip.support.ServiceInternals;
+import io.macula.gossip.support.logging.LogText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ParameterizedTypeReference;

@@ -42,7 +42,7 @@ import io.macula.gossip.service.diagnostics.KeyMismatch;
 import io.macula.gossip.service.diagnostics.Registration;
 import io.macula.gossip.service.diagnostics.Reporting;
 import io.macula.gossip.service.peers.LearnedPeers;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.LogThrottle;
-import io.macula.gossip.support.LogText;
+import io.macula.gossip.support.logging.LogText;
 import org.apache.commons.logging.Log;
 
 /**

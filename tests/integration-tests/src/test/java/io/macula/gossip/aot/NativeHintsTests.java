@@ -6,7 +6,7 @@ import java.util.List;
 import com.jayway.jsonpath.DocumentContext;
 import com.jayway.jsonpath.JsonPath;
 import io.macula.gossip.cloud.GossipServiceInstance;
-import io.macula.gossip.support.OptionalClass;
+import io.macula.gossip.support.context.OptionalClass;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

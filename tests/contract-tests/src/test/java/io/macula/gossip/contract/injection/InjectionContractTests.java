@@ -23,11 +23,11 @@ import io.macula.gossip.beam.ErlangRpc;
 import io.macula.gossip.beam.PhoenixPubSub;
 import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.contract.JacksonConverters;
 import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.event.EventTarget;
 import io.macula.gossip.event.ReactiveClusterEventPublisher;
-import io.macula.gossip.json.Jackson2MessageConverter;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.micrometer.common.KeyValue;
@@ -143,7 +143,7 @@ class InjectionContractTests {
 			}, NEW_THREAD);
 		}).andThen((beans) -> beans.registerBean(GossipMessageConverter.class, () -> {
 			loaders.add(Thread.currentThread().getContextClassLoader());
-			return Jackson2MessageConverter.of(() -> null);
+			return JacksonConverters.jackson2(() -> null);
 		})));
 		assertThat(loaders).containsExactly(context.getBeanFactory().getBeanClassLoader());
 	}
@@ -535,7 +535,7 @@ class InjectionContractTests {
 		GossipClusterService service = Cluster.service(this.cluster.start(Shop.class,
 				(beans) -> Stream.of(name, "second")
 					.forEach((each) -> beans.registerBean(each, GossipMessageConverter.class,
-							() -> Jackson2MessageConverter.of(() -> null)))));
+							() -> JacksonConverters.jackson2(() -> null)))));
 		Throwable failure = catchThrowable(
 				() -> service.getMessenger().send(service.getNodeName(), "nobody", new Price("book")));
 		assertThat(failure == null).as("the record can be sent (%s)", failure).isEqualTo(used);
@@ -615,7 +615,7 @@ class InjectionContractTests {
 
 		@Bean
 		GossipMessageConverter converter(ObjectMapper ownMapper) {
-			return Jackson2MessageConverter.of(() -> ownMapper);
+			return JacksonConverters.jackson2(() -> ownMapper);
 		}
 
 	}
@@ -648,7 +648,7 @@ class InjectionContractTests {
 
 	static class Delegating implements GossipMessageConverter {
 
-		private final GossipMessageConverter json = Jackson2MessageConverter.of(() -> null);
+		private final GossipMessageConverter json = JacksonConverters.jackson2(() -> null);
 
 		@Override
 		public byte[] write(Object value) {

@@ -7,10 +7,10 @@ import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.autoconfigure.beam.GossipBeamAutoConfiguration;
 import io.macula.gossip.autoconfigure.event.GossipEventAutoConfiguration;
 import io.macula.gossip.contract.Cluster;
+import io.macula.gossip.contract.JacksonConverters;
 import io.macula.gossip.contract.injection.InjectionContractTests.Price;
 import io.macula.gossip.contract.injection.InjectionContractTests.Shop;
 import io.macula.gossip.event.ClusterEventPublisher;
-import io.macula.gossip.json.Jackson2MessageConverter;
 import io.macula.gossip.service.GossipClusterBuilder;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class WiringContractTests {
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class, GossipBeamAutoConfiguration.class,
 				GossipEventAutoConfiguration.class))
-		.withBean(GossipMessageConverter.class, () -> Jackson2MessageConverter.of(() -> null))
+		.withBean(GossipMessageConverter.class, () -> JacksonConverters.jackson2(() -> null))
 		.withBean(GossipClusterBuilderCustomizer.class, () -> (builder) -> builder.standalone(true));
 
 	@ParameterizedTest

@@ -1,9 +1,8 @@
 package io.macula.gossip.contract.value;
 
-import java.util.function.Supplier;
+import io.macula.gossip.contract.JacksonConverters;
 
 import org.springframework.test.util.ReflectionTestUtils;
-import org.springframework.util.ClassUtils;
 
 /**
  * The message converter of this version or of the baseline. The two share no interface,
@@ -12,11 +11,7 @@ import org.springframework.util.ClassUtils;
 record Converter(Object target) {
 
 	static Converter of(ClassLoader version, Object mapper) {
-		String name = AbstractValueContract.JACKSON_2 ? "Jackson2MessageConverter" : "JacksonMessageConverter";
-		Supplier<Object> supplier = () -> mapper;
-		Object target = ReflectionTestUtils
-			.invokeMethod(ClassUtils.resolveClassName("io.macula.gossip.json." + name, version), "of", supplier);
-		return new Converter(target);
+		return new Converter(JacksonConverters.of(version, AbstractValueContract.JACKSON_2, () -> mapper));
 	}
 
 	byte[] write(Object value) {

@@ -21,11 +21,10 @@ import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.integration.fixture.Cluster;
-import io.macula.gossip.json.Jackson2MessageConverter;
-import io.macula.gossip.json.JacksonMessageConverter;
+import io.macula.gossip.json.jackson3.JacksonMessageConverter;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.TreeConverter;
-import io.macula.gossip.support.CheckingConverter;
+import io.macula.gossip.support.conversion.CheckingConverter;
 import lombok.AllArgsConstructor;
 import lombok.Builder;
 import lombok.Data;
@@ -55,7 +54,7 @@ class ApplicationClassTests {
 
 	static List<GossipMessageConverter> converters() {
 		return List.of(JacksonMessageConverter.of(SingletonSupplier.of(() -> new JsonMapper())),
-				Jackson2MessageConverter.of(() -> null));
+				io.macula.gossip.json.jackson2.JacksonMessageConverter.of(() -> null));
 	}
 
 	@ParameterizedTest

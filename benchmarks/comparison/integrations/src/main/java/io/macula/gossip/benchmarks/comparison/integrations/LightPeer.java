@@ -20,7 +20,7 @@ import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.announcement.Decoded;
 import io.macula.gossip.announcement.MaculaFormat;
 import io.macula.gossip.announcement.Secret;
-import io.macula.gossip.broadcast.Channel;
+import io.macula.gossip.broadcast.channel.Channel;
 import io.macula.gossip.distribution.ConnectFailure;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.DistributionLimits;

@@ -1,0 +1,23 @@
+package io.macula.gossip.broadcast.wire;
+
+/**
+ * How a node takes batches, as its last {@link Confirmation} showed.
+ */
+public enum ReceiverKind {
+
+	/**
+	 * It has not responded on the current link, so it gets an empty batch first.
+	 */
+	UNKNOWN,
+
+	/**
+	 * It takes a call for each batch, with events as maps.
+	 */
+	BEAM,
+
+	/**
+	 * It takes packed batches as plain messages too, and confirms them at the next call.
+	 */
+	STREAMING
+
+}

@@ -1,0 +1,97 @@
+package io.macula.gossip.leader.report;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import io.macula.gossip.etf.AtomTerm;
+import io.macula.gossip.etf.BinaryTerm;
+import io.macula.gossip.etf.IntegerTerm;
+import io.macula.gossip.etf.ListTerm;
+import io.macula.gossip.etf.Term;
+import io.macula.gossip.etf.TupleTerm;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a candidate reports of its jobs to one other candidate.
+ *
+ * @param started the jobs and periodic tasks that it has started since the two were
+ * linked
+ * @param running the jobs that it still runs although it no longer leads
+ * @param inventory its jobs
+ * @param holdingCalls whether it holds its calls for silent nodes, because it may be cut
+ * off
+ * @param dueTimes for each of its tasks with a trigger, the last due time that is
+ * accounted for; {@code null} from an instance of the baseline
+ */
+public record JobReport(Set<String> started, Set<String> running, JobInventory inventory, boolean holdingCalls,
+		@Nullable Map<String, Long> dueTimes) {
+
+	public static final JobReport EMPTY = new JobReport(Set.of(), Set.of(),
+			new JobInventory(Set.of(), Map.of(), Set.of()), false, Map.of());
+
+	/**
+	 * Maximum number of jobs that are read from other nodes.
+	 */
+	static final int MAX_JOBS = 10_000;
+
+	public JobReport {
+		started = Set.copyOf(started);
+		running = Set.copyOf(running);
+	}
+
+	public Term toTerm() {
+		return TupleTerm.of(toTerm(this.started), toTerm(this.running), this.inventory.toTerm(),
+				Term.of(this.holdingCalls), timesToTerm(Objects.requireNonNull(this.dueTimes)));
+	}
+
+	public static Term toTerm(Set<String> jobs) {
+		return ListTerm.of(jobs.stream().<Term>map(BinaryTerm::ofUtf8).toList());
+	}
+
+	public static @Nullable JobReport read(Term term) {
+		if (!(term instanceof TupleTerm tuple && tuple.size() >= 3)) {
+			return null;
+		}
+		JobInventory inventory = JobInventory.read(tuple.get(2));
+		// The baseline sends three elements
+		boolean holdingCalls = tuple.size() > 3 && AtomTerm.TRUE.equals(tuple.get(3));
+		return (inventory != null) ? new JobReport(names(tuple.get(0)), names(tuple.get(1)), inventory, holdingCalls,
+				(tuple.size() > 4) ? times(tuple.get(4)) : null) : null;
+	}
+
+	static Term timesToTerm(Map<String, Long> times) {
+		return ListTerm.of(times.entrySet()
+			.stream()
+			.<Term>map((time) -> TupleTerm.of(BinaryTerm.ofUtf8(time.getKey()), IntegerTerm.of(time.getValue())))
+			.toList());
+	}
+
+	static Map<String, Long> times(Term term) {
+		Map<String, Long> times = new HashMap<>();
+		if (term instanceof ListTerm list) {
+			list.elements().stream().limit(MAX_JOBS).forEach((entry) -> {
+				if (entry instanceof TupleTerm pair && pair.size() == 2 && pair.get(0) instanceof BinaryTerm key
+						&& pair.get(1) instanceof IntegerTerm time && time.isLong()) {
+					times.put(String.valueOf(key.utf8()), time.longValue());
+				}
+			});
+		}
+		return times;
+	}
+
+	static Set<String> names(Term term) {
+		if (!(term instanceof ListTerm list)) {
+			return Set.of();
+		}
+		return list.elements()
+			.stream()
+			.limit(MAX_JOBS)
+			.map((name) -> (name instanceof BinaryTerm binary) ? binary.utf8() : null)
+			.filter(Objects::nonNull)
+			.collect(Collectors.toSet());
+	}
+
+}
