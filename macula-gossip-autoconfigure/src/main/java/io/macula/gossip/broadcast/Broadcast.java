@@ -38,8 +38,10 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.util.unit.DataSize;
 
 /**
- * One channel to the trusted nodes. Each channel has its own queues and thread, so a
- * blocked event listener delays no cache eviction. Thread-safe.
+ * One channel, as a Spring bean. It joins a {@link ChannelSender} and a
+ * {@link ChannelReceiver}, and flushes them before the node leaves. Each channel has its
+ * own queues and threads, so a blocked event listener delays no cache eviction.
+ * Thread-safe.
  */
 public final class Broadcast implements WarningSource, ApplicationContextAware, SmartLifecycle, DisposableBean {
 
@@ -94,8 +96,8 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 	}
 
 	/**
-	 * Start no threads with the application, unless it is known to use this channel. The
-	 * caller calls {@link #startThreads()} on the first use.
+	 * Start the threads at start-up only if the application is known to use this channel.
+	 * Otherwise the caller calls {@link #startThreads()} on the first use.
 	 */
 	public void startThreadsOnlyIf(BooleanSupplier inUse) {
 		this.inUse = inUse;
@@ -237,8 +239,8 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 	}
 
 	/**
-	 * Return the position after the last item, on a channel with one audience that counts
-	 * earlier items.
+	 * Return the position after the last item. The channel must have only one audience,
+	 * and the option {@code COUNTS_EARLIER_ITEMS}.
 	 */
 	public Position position(Audience audience) {
 		return new Position(this.sender.stream(), count(), audience.application());

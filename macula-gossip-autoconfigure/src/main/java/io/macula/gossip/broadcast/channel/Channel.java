@@ -3,7 +3,7 @@ package io.macula.gossip.broadcast.channel;
 import java.util.Locale;
 
 /**
- * The kinds of broadcast.
+ * The channels, each of which carries one kind of item.
  */
 public enum Channel {
 
@@ -28,7 +28,7 @@ public enum Channel {
 	public static final String LOGGER = "io.macula.gossip.broadcast.Broadcast";
 
 	/**
-	 * What the queue of one sender or receiver holds.
+	 * The capacity of an outbox or an inbox, in bytes.
 	 */
 	public static final int MAX_QUEUE_BYTES = 8 * 1024 * 1024;
 
@@ -37,7 +37,7 @@ public enum Channel {
 	}
 
 	/**
-	 * Return the registered name that receives it.
+	 * Return the name of the registered process that receives this channel's batches.
 	 */
 	public String process() {
 		return "macula_gossip_" + label();

@@ -3,10 +3,10 @@ package io.macula.gossip.broadcast.channel;
 import java.util.Set;
 
 /**
- * How a {@code Broadcast} treats the items of its channel.
+ * The rules and the log wording that differ between channels.
  *
- * @param subject how a message begins that names one item, with {@code %s} for its name
- * @param items what messages call several items
+ * @param subject how a log message names one item, with {@code %s} for its name
+ * @param items what log messages call several items
  * @param options what applies to this channel
  */
 public record ChannelPolicy(String subject, String items, Set<Option> options) {
@@ -28,7 +28,8 @@ public record ChannelPolicy(String subject, String items, Set<Option> options) {
 	public enum Option {
 
 		/**
-		 * A node that connects for the first time has missed what was published before.
+		 * Items that were published before a node first connected count as missed by it.
+		 * All nodes then get the same numbering.
 		 */
 		COUNTS_EARLIER_ITEMS,
 

@@ -3,9 +3,9 @@ package io.macula.gossip.broadcast.channel;
 import java.util.Map;
 
 /**
- * One thing that is broadcast. Nobody changes its payload.
+ * One event or eviction, as a channel carries it. Its payload must not be modified.
  *
- * @param name what kind of thing it is
+ * @param name the name of the event, or of the cache
  * @param payload its content; JSON on a channel that BEAM nodes use
  * @param headers context that travels with it, such as a trace's
  */

@@ -3,7 +3,8 @@ package io.macula.gossip.broadcast.order;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The end of one method, for which the events that it publishes wait. Thread-safe.
+ * A latch for the deferred events of one cached method. It is released when the method
+ * has made its evictions, or when the events cannot wait any longer. Thread-safe.
  */
 public final class DeferredSends {
 

@@ -43,7 +43,8 @@ public final class EventOrder {
 	}
 
 	/**
-	 * Begin to order events. An application without covered caches never calls this.
+	 * Make this channel's events wait for the given evictions. An application without
+	 * covered caches never calls this.
 	 */
 	public void follow(Evictions evictions) {
 		this.evictions = evictions;
@@ -55,8 +56,10 @@ public final class EventOrder {
 	 * for such a method.
 	 * @param item the event
 	 * @param send sends the event
-	 * @param waiting takes what a caller must run before it waits for the event's outcome
-	 * @param combined whether a future that would not run that depends on the outcome
+	 * @param waiting takes the action that releases a deferred event, which a caller must
+	 * run before it waits for the outcome
+	 * @param combined whether the event's future has a dependent, such as that of
+	 * {@code allOf}, which would not run that action
 	 */
 	public void send(Item item, Runnable send, Consumer<Runnable> waiting, BooleanSupplier combined) {
 		Evictions evictions = this.evictions;
@@ -78,8 +81,8 @@ public final class EventOrder {
 	}
 
 	/**
-	 * Offer an item, with the position of the evictions if no earlier item has told it to
-	 * the same nodes.
+	 * Pass an item to the outboxes. It gets the position of the evictions as a header,
+	 * unless an earlier item has carried that position to the same nodes.
 	 */
 	public <T> T offer(Item item, Audience audience, Function<Item, T> outboxes) {
 		Evictions evictions = this.evictions;

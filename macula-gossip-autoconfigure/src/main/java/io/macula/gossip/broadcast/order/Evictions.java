@@ -5,7 +5,8 @@ import io.macula.gossip.broadcast.channel.Audience;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cache evictions that an event must not overtake. Thread-safe.
+ * The cache's side of the ordering: the evictions that an event must not overtake.
+ * Thread-safe.
  */
 public interface Evictions {
 
@@ -21,8 +22,8 @@ public interface Evictions {
 	void sendOwed();
 
 	/**
-	 * Return where events wait for a cached method on this thread whose key depends on
-	 * its result, if there is one.
+	 * Return the latch of a cached method on this thread whose eviction key depends on
+	 * its result, or {@code null} if there is none.
 	 */
 	@Nullable DeferredSends awaitingResult();
 

@@ -3,8 +3,8 @@ package io.macula.gossip.broadcast.order;
 import org.springframework.util.Assert;
 
 /**
- * How many items a node had sent on a channel that counts earlier items. Each destination
- * numbers them in the same way.
+ * How many evictions a node had sent at some moment. All destinations get the same
+ * numbering, so one position is valid for each of them.
  *
  * @param stream identifies the numbering
  * @param count the number of the last item

@@ -23,9 +23,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the events that wait for the end of a method, and all that any thread publishes
- * after them. If the method takes too long or the queue is full, the events are sent
- * early, and not lost. Thread-safe.
+ * Holds the deferred events, and all events that any thread publishes after them, so that
+ * they keep their order. If a cached method takes too long or the queue is full, the
+ * events are sent early, and not lost. Thread-safe.
  */
 final class SendQueue {
 
@@ -68,7 +68,8 @@ final class SendQueue {
 	/**
 	 * Send an event once its method and the earlier events allow it.
 	 * @param method the method on this thread that the event waits for, if any
-	 * @param combined whether a future that cannot report a wait depends on the outcome
+	 * @param combined whether the event's future has a dependent, such as that of
+	 * {@code allOf}, which would hide a waiting thread
 	 */
 	void add(Item item, Runnable action, @Nullable DeferredSends method, BooleanSupplier combined) {
 		if (method == null && this.bytes == 0) {

@@ -25,9 +25,10 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the gaps in what arrives, and hands the rest to a {@link Receiver} on a thread of
- * its own. A batch is confirmed once it is queued, so a slow listener delays its senders
- * only when the queue is full. Thread-safe.
+ * Queues the received items, and passes them to a {@link Receiver} on the channel's
+ * thread. A gap in a sender's numbers is reported as missed items. A batch is confirmed
+ * once it is queued, so a slow listener delays its senders only when the queue is full.
+ * Thread-safe.
  */
 final class Inbox {
 
@@ -55,7 +56,7 @@ final class Inbox {
 	private final Set<NodeName> departures = new HashSet<>();
 
 	/**
-	 * The nodes whose loss of unknown size is queued, each once.
+	 * The nodes for which a call of {@link Receiver#mayHaveMissed} is queued.
 	 */
 	private final Set<NodeName> uncounted = new HashSet<>();
 
@@ -70,7 +71,7 @@ final class Inbox {
 	private long arrivedAt;
 
 	/**
-	 * How many tasks had ended when a wait for room last timed out.
+	 * How many tasks the queue had consumed when a wait for room last timed out.
 	 */
 	private volatile long blockedAt = -1;
 
@@ -127,8 +128,9 @@ final class Inbox {
 	}
 
 	/**
-	 * An item from before the application's start is no loss, because the state that the
-	 * application has loaded is newer.
+	 * Return the state of a batch's sender, and report the items that it published before
+	 * it was connected. Those from before this application's start are no loss, because
+	 * the state that the application has loaded is newer.
 	 */
 	private synchronized Sender begin(NodeName node, Batch batch, long now) {
 		if (batch.earlierAge() != Batch.NONE
@@ -172,7 +174,8 @@ final class Inbox {
 	}
 
 	/**
-	 * Return the numbers that were queued of a batch and those before it.
+	 * Return the numbers of the sender's items that have been queued, for the
+	 * confirmation of a batch.
 	 */
 	synchronized ListTerm received(NodeName node, Batch batch) {
 		return sender(node, batch).received.toTerm();
@@ -302,6 +305,9 @@ final class Inbox {
 	private record Task(int size, Runnable action) {
 	}
 
+	/**
+	 * The numbering of one sender's items.
+	 */
 	private static final class Sender {
 
 		private final long stream;
@@ -311,7 +317,8 @@ final class Inbox {
 		private long last;
 
 		/**
-		 * The count of the gap that is its last task in the queue; 0 once that has run.
+		 * The size of the gap, if the report of one is this sender's last task in the
+		 * queue; 0 once that has run.
 		 */
 		private @Nullable AtomicLong gap;
 

@@ -19,9 +19,10 @@ import io.macula.gossip.support.ServiceInternals;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the nodes that went down without leaving, and so may have gone on sending. A
- * process that returns reports the gap itself. Its successor cannot, so the loss is
- * reported here when another instance of its application connects. Thread-safe.
+ * Reports the items that a node may have sent after its link was lost. If the same
+ * process returns, its numbers show the gap. A replacement has new numbers, so this class
+ * remembers the nodes that went down without a leave message, and reports one when
+ * another instance of its application connects. Thread-safe.
  */
 final class LostSenders {
 

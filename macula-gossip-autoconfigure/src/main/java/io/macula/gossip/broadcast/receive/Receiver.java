@@ -5,7 +5,8 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.channel.Item;
 
 /**
- * Takes what arrives on a channel, on the channel's own thread and in order.
+ * The feature that consumes a channel's items. It is called on the channel's own thread,
+ * in order.
  */
 public interface Receiver {
 
@@ -49,7 +50,7 @@ public interface Receiver {
 	}
 
 	/**
-	 * A receiver that follows each sender's {@code Position}.
+	 * A receiver that tracks how far each sender's items have arrived.
 	 */
 	interface Positioned extends Receiver {
 

@@ -17,9 +17,10 @@ import io.macula.gossip.support.ProcessDirectory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The trusted nodes and their outboxes. The outbox of a node that went down is kept, so
- * that the node learns what it missed if it returns. A node that connects while this one
- * is joining gets the {@link HeldItems}. Thread-safe.
+ * Keeps an {@link Outbox} for each trusted node, and queues each item in those of its
+ * audience. The outbox of a node that went down is kept, so that the node learns what it
+ * missed if it returns. A node that connects while this one is joining gets the
+ * {@link HeldItems}. Thread-safe.
  */
 final class Destinations {
 
@@ -36,17 +37,22 @@ final class Destinations {
 	private final Map<NodeName, Destination> departed = new LinkedHashMap<>();
 
 	/**
-	 * The departed nodes that fell silent and are still members.
+	 * The departed nodes that fell silent and are still members. Receipts list them as
+	 * unreachable.
 	 */
 	private final Map<NodeName, Destination> silent = new LinkedHashMap<>();
 
 	private final Map<Audience, Long> published = new HashMap<>();
 
 	/**
-	 * When the last item was published that a new node would not get.
+	 * When each audience's last item was published that is not held, and that a new node
+	 * has therefore missed.
 	 */
 	private final Map<Audience, Long> lastSentAt = new HashMap<>();
 
+	/**
+	 * When each audience's last held item was published.
+	 */
 	private final Map<Audience, Long> lastHeldAt = new HashMap<>();
 
 	private final HeldItems held = new HeldItems();
@@ -137,6 +143,11 @@ final class Destinations {
 		return destination != null && destination.outbox.isFailing();
 	}
 
+	/**
+	 * Take the open receipts of held items, for the caller to seal.
+	 * @param onlyOfFoundAudiences whether to leave those whose audience has no connected
+	 * node, and all while nodes are connecting
+	 */
 	synchronized List<Receipt> takeReceipts(boolean onlyOfFoundAudiences) {
 		// Before update(), as in offer()
 		boolean connecting = onlyOfFoundAudiences && this.cluster.isConnecting();
@@ -190,6 +201,9 @@ final class Destinations {
 		}
 	}
 
+	/**
+	 * Bring the destinations in line with the trusted nodes.
+	 */
 	private void update() {
 		List<GossipNode> current = this.cluster.getTrustedNodes();
 		if (current == this.nodes) {
@@ -233,6 +247,9 @@ final class Destinations {
 		this.connected.put(node.name(), destination);
 	}
 
+	/**
+	 * Tell a JVM node when the last item was published that it connected too late for.
+	 */
 	private void reportEarlier(GossipNode node, Outbox outbox, Stream<Audience> audiences) {
 		audiences.filter(this.lastSentAt::containsKey)
 			.map(this.lastSentAt::get)

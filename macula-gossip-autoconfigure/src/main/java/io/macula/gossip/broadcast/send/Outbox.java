@@ -59,12 +59,18 @@ final class Outbox {
 
 	private int queuedBytes;
 
+	/**
+	 * The number of the last item, including those that were dropped.
+	 */
 	private long last;
 
+	/**
+	 * The highest number that the node has confirmed.
+	 */
 	private long confirmed;
 
 	/**
-	 * The highest number that a confirmed or pending call covers.
+	 * The highest number for which a confirmation has been requested or received.
 	 */
 	private long covered;
 
@@ -79,7 +85,7 @@ final class Outbox {
 	private boolean sending;
 
 	/**
-	 * Whether the timer or a response will send the queued items, so that another one
+	 * Whether the timer or a response will send the queued items, so that a further item
 	 * needs no call of {@link #send()}.
 	 */
 	private volatile boolean collecting;
@@ -95,7 +101,7 @@ final class Outbox {
 	private boolean failing;
 
 	/**
-	 * When the last item was published that the node was too late for.
+	 * When the last item was published before the node connected.
 	 */
 	private long earlierAt;
 
@@ -151,8 +157,8 @@ final class Outbox {
 	}
 
 	/**
-	 * Tell the node when the last item was published that it was too late for. Only the
-	 * node knows whether it was running by then.
+	 * Tell the node when the last item was published before it connected. Only the node
+	 * knows whether it was running by then.
 	 */
 	synchronized void reportEarlier(long publishedAt) {
 		this.earlierAt = publishedAt;
@@ -160,8 +166,8 @@ final class Outbox {
 	}
 
 	/**
-	 * Tell the node the last number even if it has confirmed that, because it may have
-	 * restarted since.
+	 * Send the last item's number again even if the node has confirmed it, because it may
+	 * have restarted since.
 	 */
 	synchronized void repeatPosition() {
 		this.covered = Math.max(0, Math.min(this.covered, this.last - 1));
@@ -237,8 +243,8 @@ final class Outbox {
 	}
 
 	/**
-	 * Take the batch that is due, which makes the caller the sending thread until none
-	 * is.
+	 * Take the next batch that is due. The caller is the sending thread until this
+	 * returns {@code null}.
 	 */
 	private synchronized @Nullable Transmission next() {
 		this.sending = false;

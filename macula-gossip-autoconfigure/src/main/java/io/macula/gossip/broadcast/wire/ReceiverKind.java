@@ -1,7 +1,7 @@
 package io.macula.gossip.broadcast.wire;
 
 /**
- * How a node takes batches, as its last {@link Confirmation} showed.
+ * The batch format that a node accepts, as its last {@link Confirmation} showed.
  */
 public enum ReceiverKind {
 

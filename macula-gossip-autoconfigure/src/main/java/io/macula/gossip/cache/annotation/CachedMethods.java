@@ -18,9 +18,9 @@ import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.util.ObjectUtils;
 
 /**
- * Remembers what the interceptor needs to know of each method. Its look-up creates no key
- * object, unlike Spring's, which makes up for the checks that a hit has here.
- * Thread-safe.
+ * Caches each method's cache operations, and what the interceptor derives from them.
+ * Unlike Spring's look-up, this one allocates no key object, which offsets the extra
+ * checks on a cache hit. Thread-safe.
  */
 final class CachedMethods implements CacheOperationSource {
 

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 
 /**
- * The cache that Spring gets for {@code @CacheEvict} or {@code @CachePut}. It sends each
- * change to the other instances.
+ * The view that Spring gets for one call of a {@code @CacheEvict} or {@code @CachePut}
+ * method. It makes each change locally, and sends it to the other instances as an
+ * eviction.
  */
 final class NotifyingCache implements Cache {
 

@@ -33,7 +33,8 @@ import org.springframework.cache.support.NoOpCache;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Finds the caches of this application, and decides which of them take part in eviction.
+ * Finds the application's caches in the {@link CacheManagerBeans} and the
+ * {@link CacheUsage}, and decides which are covered. It logs once why a cache is skipped.
  * Thread-safe.
  */
 public final class CacheFinder {
@@ -66,7 +67,7 @@ public final class CacheFinder {
 	private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * Create the set.
+	 * Create a finder.
 	 * @param names the names of the caches, or {@code *} for all that are in this JVM
 	 * @param managers returns the application's cache managers by their bean names
 	 * @param regions returns the names of Hibernate's regions in this JVM
@@ -142,16 +143,16 @@ public final class CacheFinder {
 	}
 
 	/**
-	 * Return whether a cache is known to reload what an eviction removes. Listing it by
-	 * name says so.
+	 * Return whether a cache is known to reload what an eviction removes. That holds if
+	 * it is listed by name, or an annotation reads it.
 	 */
 	public boolean canReload(String name) {
 		return this.names.lists(name) || this.read.get().contains(name);
 	}
 
 	/**
-	 * A manager that creates its caches on first use is reported at once if its caches
-	 * will be covered. Otherwise it is reported when the first such cache is seen.
+	 * Report each manager once, when its first covered cache is seen. A manager that
+	 * creates its caches on first use is reported at once if they will be covered.
 	 * @param owner the listener's beans, which may be those of a child context
 	 */
 	public void onCoveredManager(BeanFactory owner, Consumer<String> listener) {
@@ -191,7 +192,7 @@ public final class CacheFinder {
 	}
 
 	/**
-	 * Note a cache that an annotation uses.
+	 * Remember a cache that an annotation uses, and return whether it is covered.
 	 */
 	public CacheUsage.Use resolved(Cache cache) {
 		if (!includes(cache.getName())) {
@@ -222,8 +223,9 @@ public final class CacheFinder {
 	}
 
 	/**
-	 * A manager that returns the same object twice holds it. Spring's transaction-aware
-	 * decorator can be new for each call, although the cache inside is held.
+	 * Return whether a manager holds a cache, as one does that returns the same object
+	 * twice. Spring's transaction-aware decorator can be new for each call, although the
+	 * cache inside is held.
 	 */
 	private static boolean isHeld(Cache cache, Cache listed) {
 		return listed == cache || (WeakCache.followsStore(cache)
@@ -257,7 +259,7 @@ public final class CacheFinder {
 	}
 
 	/**
-	 * An annotation got a cache under another name than it asked for.
+	 * Note a cache whose name differs from the one that an annotation asked for.
 	 */
 	public void renamed(Cache cache) {
 		this.managed.renamed(cache.getName());
@@ -337,7 +339,8 @@ public final class CacheFinder {
 	}
 
 	/**
-	 * Such a class stays covered, because most are decorators that only trace or count.
+	 * Warn if the wildcard covers a {@code Cache} class of the application. It stays
+	 * covered, because most are decorators that only trace or count.
 	 */
 	private void reportOwnClass(Cache cache, String description) {
 		String type = CacheDecorators.withoutTransactions(cache).getClass().getName();

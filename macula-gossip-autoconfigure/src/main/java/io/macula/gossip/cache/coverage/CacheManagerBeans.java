@@ -81,7 +81,8 @@ public final class CacheManagerBeans {
 	}
 
 	/**
-	 * Return whether a manager has a cache that is never looked up.
+	 * Return whether a manager lists a name that it has rewritten, and that is therefore
+	 * never looked up.
 	 */
 	boolean hasRenamed(String name) {
 		return this.changedNames.contains(name) && isListed(name);

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 
 /**
- * Applies {@code macula.gossip.cache.names}. Thread-safe.
+ * Decides by {@code macula.gossip.cache.names} and a cache's store whether the cache is
+ * covered. Thread-safe.
  */
 public final class CacheNames {
 

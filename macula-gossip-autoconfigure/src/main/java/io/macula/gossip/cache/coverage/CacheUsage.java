@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 
 /**
- * Remembers the caches that annotations have used, or wrapped managers have returned. No
- * manager may list them: a resolver can have its own, and a manager may show a tenant's
- * caches only to that tenant's threads. Thread-safe.
+ * Remembers the caches that annotations have used, or that proxied managers have
+ * returned, so that evictions reach those that no manager lists. A resolver can have its
+ * own caches, and a manager may show a tenant's caches only to that tenant's threads.
+ * Thread-safe.
  */
 public final class CacheUsage {
 

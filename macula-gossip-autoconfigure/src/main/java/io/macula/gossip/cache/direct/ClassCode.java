@@ -24,8 +24,10 @@ import org.springframework.cache.Cache;
 import org.springframework.util.ClassUtils;
 
 /**
- * What the bytecode of a class does with caches, including that of its superclasses and
- * its anonymous classes. Code that cannot be read, as in a native image, shows nothing.
+ * Scans the bytecode of a class for the types that it needs and the evictions that it
+ * makes. That shows whether a wrapper would break the class, or a missing wrapper would
+ * lose its evictions. Superclasses and anonymous classes are included. Code that cannot
+ * be read, as in a native image, shows nothing.
  */
 final class ClassCode {
 

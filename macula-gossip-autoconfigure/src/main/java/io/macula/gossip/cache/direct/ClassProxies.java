@@ -21,8 +21,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Chooses the class of a proxy. A class-based proxy has empty fields, so every use of it
- * must be a call that it can forward.
+ * Chooses the class that the proxy of a cache or a manager extends. A class-based proxy
+ * has empty fields, so a class qualifies only if every use of it is a call that the proxy
+ * can forward.
  */
 final class ClassProxies {
 

@@ -10,9 +10,9 @@ import io.macula.gossip.cache.store.LocalChanges;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the calls of a {@link CacheWrapper}, and sends those that are changes. Code calls
- * {@code put} both after a miss and after a change, so {@link Misses} tells them apart.
- * Thread-safe.
+ * The cache to which a {@link CacheWrapper} delegates. It sends evictions and changed
+ * values to the other instances as evictions, and uses {@link Misses} to recognize the
+ * puts that are only fills. Thread-safe.
  */
 final class DirectCache extends GuardedCache {
 
@@ -40,7 +40,8 @@ final class DirectCache extends GuardedCache {
 		Miss last = this.misses.last();
 		ValueOrigin annotated = JCachePuts.changeInProgress();
 		if (LocalChanges.isSendingSuppressed(getName(), key)) {
-			// The application's decorator passes on a put that its own view has judged
+			// The application's decorator passes on a put that the outer wrapper has
+			// classified already
 			store().put(key, value, now());
 		}
 		else if (annotated != null) {

@@ -32,7 +32,7 @@ import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Wraps the cache manager beans and the covered {@link Cache} beans for
- * {@code macula.gossip.cache.direct-evictions}, and reports those that stay as they are.
+ * {@code macula.gossip.cache.direct-evictions}, and reports those that cannot be wrapped.
  */
 public final class DirectEvictionPostProcessor extends AbstractAutoProxyCreator implements SmartInitializingSingleton {
 

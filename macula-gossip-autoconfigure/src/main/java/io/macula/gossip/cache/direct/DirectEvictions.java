@@ -106,7 +106,7 @@ final class DirectEvictions {
 	}
 
 	/**
-	 * Report a manager or a cache that stays as it is.
+	 * Report a manager or a cache that cannot be wrapped.
 	 */
 	void notWrapped(String subject, @Nullable String reason) {
 		whenOpen((caches) -> caches.limitation(

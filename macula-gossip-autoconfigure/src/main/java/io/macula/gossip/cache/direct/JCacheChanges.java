@@ -26,7 +26,8 @@ import org.springframework.cache.interceptor.KeyGenerator;
 import org.springframework.cache.jcache.interceptor.JCacheOperation;
 
 /**
- * The change that one of JCache's annotations makes after its method.
+ * Makes the eviction of a JCache annotation ahead of time, when its method publishes an
+ * event that must not overtake it.
  *
  * @param operation the annotation, for which {@link #follow} is true
  * @param caches absent if the application has its own {@link ClusterCaches} bean

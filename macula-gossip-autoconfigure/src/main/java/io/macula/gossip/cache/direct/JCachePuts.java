@@ -22,8 +22,9 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Marks the puts of JCache's {@code @CachePut} and of a {@code @CacheResult} with
- * {@code skipGet}, which are changes and not fills.
+ * Flags the puts of JCache's {@code @CachePut}, and of a {@code @CacheResult} with
+ * {@code skipGet}, so that {@link DirectCache} treats them as changes and not as fills.
+ * It replaces Spring's JCache interceptor for that.
  */
 public final class JCachePuts {
 

@@ -10,8 +10,9 @@ import io.macula.gossip.cache.marks.ValueOrigin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A direct read that has found no entry. Its thread may store the loaded object under
- * further keys, before or after the key itself. Only that thread changes it.
+ * A direct read that found no entry, and so explains a later put as a fill. Its thread
+ * may also store the loaded object under other keys, before or after the key itself. Only
+ * that thread changes it.
  */
 final class Miss {
 

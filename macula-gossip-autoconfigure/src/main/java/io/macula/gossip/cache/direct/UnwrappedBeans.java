@@ -9,9 +9,9 @@ import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.support.logging.LogText;
 
 /**
- * Reports the covered managers and caches that stay as they are. Start-up fails if a
- * bean's code evicts through one. If that is only possible, or shows after start-up, a
- * warning is logged. Thread-safe.
+ * Reports the covered managers and caches that cannot be wrapped, and whose direct
+ * evictions therefore stay local. Start-up fails if a bean's code evicts through one. If
+ * that is only possible, or shows after start-up, a warning is logged. Thread-safe.
  */
 final class UnwrappedBeans {
 

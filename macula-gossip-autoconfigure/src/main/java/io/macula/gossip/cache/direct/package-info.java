@@ -1,7 +1,13 @@
 /**
- * Observes the calls that code, and JCache's annotations, make on a {@code Cache}. Start
- * at {@code DirectEvictionPostProcessor}, which proxies the cache managers so that they
- * return wrappers.
+ * Intercepts <em>direct</em> calls: those that application code, or JCache's annotations,
+ * make on a {@code Cache}. Cache managers are proxied so that they return a
+ * <em>wrapper</em> for each <em>covered</em> cache, one that takes part in eviction. The
+ * wrapper sends each change to the other instances as an eviction.
+ * <p>
+ * A {@code put} can be a change or a <em>fill</em>, which stores a value that was loaded
+ * after a miss and must send nothing. The store's recent misses tell the two apart. Start
+ * at {@code DirectEvictionPostProcessor} for the wrapping, and at {@code DirectCache} for
+ * the calls.
  */
 @Internal
 @NullMarked

@@ -38,15 +38,15 @@ import org.springframework.util.Assert;
 
 /**
  * Connects the caches of this instance with those of the others. It owns the
- * {@link EvictionSender} and the {@link EvictionReceiver}, and implements
- * {@link ClusterCaches}. Thread-safe.
+ * {@link EvictionSender} and the {@link EvictionReceiver}, and does the work of the
+ * {@link ClusterCaches} bean. Thread-safe.
  */
 public final class BroadcastCaches implements BeanFactoryAware, SmartInitializingSingleton, DisposableBean {
 
 	/**
-	 * A new node may have been running on the other side of a partition, and a node that
-	 * goes down may have had evictions to send. A stopping node's caches no longer
-	 * matter.
+	 * The policy of the eviction channel. A new node may have been running on the other
+	 * side of a partition, and a node that goes down may have had evictions to send. A
+	 * stopping node's caches no longer matter.
 	 */
 	public static final ChannelPolicy POLICY = new ChannelPolicy("An eviction from the cache '%s'", "evictions",
 			Set.of(ChannelPolicy.Option.COUNTS_EARLIER_ITEMS, ChannelPolicy.Option.REPORTS_DISCONNECTS));
@@ -176,7 +176,7 @@ public final class BroadcastCaches implements BeanFactoryAware, SmartInitializin
 	}
 
 	/**
-	 * Make the events of another channel follow the evictions.
+	 * Keep the events of another channel from overtaking the evictions.
 	 * @param events the channel
 	 */
 	public void precede(Broadcast events) {

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.interceptor.CacheOperationInvoker;
 
 /**
- * One call of a method with cache annotations. Spring evicts after the method has
- * returned, which is too late for an event that the method publishes. Such an event looks
- * up the calls on its thread.
+ * A call in progress of a method that evicts or puts. Spring does that after the method
+ * has returned, which is too late for an event that the method publishes. The publisher
+ * therefore finds the calls on its thread here, and makes their evictions early.
  */
 public final class CachedCall implements CacheOperationInvoker {
 

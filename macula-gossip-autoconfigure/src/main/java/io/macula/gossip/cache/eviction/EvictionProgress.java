@@ -14,8 +14,9 @@ import io.macula.gossip.broadcast.channel.Statistics;
 import io.macula.gossip.broadcast.order.Position;
 
 /**
- * Knows how far each other instance's evictions have got here, and waits for them. What
- * has timed out once is not waited for again until it moves. Thread-safe.
+ * Tracks how many of each other instance's evictions have been applied here, so that an
+ * event or a flush can wait for them. After a timeout, nobody waits for that instance
+ * again until it makes progress. Thread-safe.
  */
 final class EvictionProgress {
 
@@ -24,7 +25,10 @@ final class EvictionProgress {
 	 */
 	static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-	/** An event that has waited behind a slow listener still follows a quick removal. */
+	/**
+	 * The shortest wait, for an event that has used up its timeout behind a slow
+	 * listener.
+	 */
 	private static final Duration MIN_WAIT = Duration.ofMillis(250);
 
 	private static final int MAX_SENDERS = 4096;

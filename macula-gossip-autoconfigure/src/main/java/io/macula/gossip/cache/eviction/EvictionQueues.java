@@ -44,7 +44,9 @@ public final class EvictionQueues {
 
 	private static final int OVERHEAD_BYTES = 24;
 
-	/** A longer key counts as several marks. */
+	/**
+	 * A longer key counts as several marks towards the change log's limit.
+	 */
 	private static final int BYTES_OF_A_MARK = 256;
 
 	/**
@@ -72,7 +74,7 @@ public final class EvictionQueues {
 	}
 
 	/**
-	 * Mark an entry as evicted in some caches, at one position, and remove it soon.
+	 * Mark an entry as evicted in some caches, and queue its removal.
 	 * @param key an encoded {@link KeyPattern}, or {@link #ALL}
 	 */
 	public void add(List<Cache> caches, byte[] key) {
@@ -251,6 +253,10 @@ public final class EvictionQueues {
 	private record Eviction(@Nullable KeyPattern key, long position) {
 	}
 
+	/**
+	 * The queued removals of one store. {@code added}, {@code taken} and {@code removed}
+	 * are positions in the change log.
+	 */
 	private static final class Backlog {
 
 		private final GuardedStore store;
@@ -288,7 +294,7 @@ public final class EvictionQueues {
 		}
 
 		/**
-		 * Take the waiting evictions, because those taken before have been removed.
+		 * Take the waiting evictions. Those of the previous call count as removed.
 		 */
 		List<Eviction> takeAll() {
 			this.removed = this.taken;

@@ -17,9 +17,9 @@ import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.OwnCalls;
 
 /**
- * Asks the other instances to confirm that they have applied this one's evictions. One
- * round of calls is pending at a time, and all who ask meanwhile share the next.
- * Thread-safe.
+ * Implements {@code ClusterCaches.flush()}: asks the other instances to confirm that they
+ * have applied this one's evictions, and answers their requests. One round of calls is
+ * pending at a time, and all who ask meanwhile share the next. Thread-safe.
  */
 final class Flushes {
 

@@ -5,7 +5,8 @@ import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes that a method's cache annotations make once it has returned.
+ * The evictions and puts that a method's cache annotations will make once it has
+ * returned. A {@link CachedCall} uses this to evict ahead of an event.
  */
 public interface PendingChanges {
 

@@ -1,7 +1,9 @@
 /**
- * Identifies a cache key in another JVM. Start at {@code KeyPattern}, which describes a
- * key without its classes. A key that the receiver cannot rebuild, such as a record, is
- * found by a {@code KeySearch}.
+ * Identifies a cache key in another JVM, without sending or loading a class. A key
+ * travels as a <em>pattern</em> of kinds and scalar values. The receiver rebuilds a
+ * simple key, such as a string or a list of numbers, from its pattern. For any other,
+ * such as a record or an enum, a {@code KeySearch} compares the pattern with the keys in
+ * the cache. Start at {@code KeyPattern}.
  */
 @Internal
 @NullMarked

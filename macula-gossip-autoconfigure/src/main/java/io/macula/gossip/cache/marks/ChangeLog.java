@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 
 /**
- * Numbers the changes of all caches of this instance, whether local or received. Whoever
- * has read a position sees the {@link Marks} of all changes up to it. Thread-safe.
+ * Assigns a position to each change of this instance's caches, whether local or received,
+ * and holds the state of each store. A thread that has read a position sees the
+ * {@link Marks} of all changes up to it. Thread-safe.
  */
 public final class ChangeLog {
 
@@ -32,7 +33,10 @@ public final class ChangeLog {
 
 	private volatile long position;
 
-	/** A store that was not known then may have missed this change. */
+	/**
+	 * The position of the last queued change. A store that is first seen later may have
+	 * missed it, and so counts as cleared at that position.
+	 */
 	private long lastReceived;
 
 	private int generationSize;
@@ -40,7 +44,7 @@ public final class ChangeLog {
 	private int sizeAfterPurge;
 
 	/**
-	 * Guard the reads and changes of a cache.
+	 * Return a guard for a cache. All guards of one store share their state.
 	 */
 	public GuardedStore guard(Cache cache) {
 		StoreKey store = new StoreKey(cache);
@@ -78,7 +82,7 @@ public final class ChangeLog {
 	}
 
 	/**
-	 * Mark a change in several stores at one position, as one whose removal is queued.
+	 * Mark a change whose removal is queued, at the same position in several stores.
 	 * @param key the key, or {@code null} for all
 	 * @param weight how many marks of a short key it counts as
 	 * @return its position
@@ -113,8 +117,8 @@ public final class ChangeLog {
 	}
 
 	/**
-	 * Wait until the loads that a change has overtaken have ended, and their values are
-	 * gone. A native read can get such a value.
+	 * Wait until the outdated fills have ended, and their values are gone. A read of the
+	 * native cache could otherwise get such a value.
 	 * @param deadline when to give up, as a {@link System#nanoTime()}
 	 * @return whether they have
 	 */

@@ -7,9 +7,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
- * The keys of one store that no longer need a queued removal, because a reader has made
- * it or a new value has replaced the entry. Without this, each reader would remove what
- * the previous one has loaded. Thread-safe.
+ * The keys of one store whose queued removal is unnecessary, because a reader has made it
+ * early or a new value has replaced the entry. Without this, each reader would remove
+ * what the previous one has loaded. Thread-safe.
  */
 final class CleanedKeys {
 

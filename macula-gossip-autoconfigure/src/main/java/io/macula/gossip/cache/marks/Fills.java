@@ -14,16 +14,18 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls that may be storing a value in one store. Those for one key form a
- * {@link Fill}. If the key changes meanwhile, the fill is outdated: later readers do not
- * take its value, and its last member removes that. Thread-safe.
+ * Tracks the calls that are loading or storing a value in one store. The calls for one
+ * key are the members of a {@link Fill}. If the key changes meanwhile, the fill is
+ * outdated: later readers ignore its value, and the last member to leave removes the
+ * entry. Thread-safe.
  */
 final class Fills {
 
 	private final Map<Object, Fill> fills = new ConcurrentHashMap<>();
 
 	/**
-	 * A concurrent map's own count can be 0 while it has entries, during an insertion.
+	 * How many calls have joined a fill. The map's size is no substitute, because it can
+	 * be 0 during an insertion.
 	 */
 	private final AtomicLong joined = new AtomicLong();
 
@@ -42,7 +44,7 @@ final class Fills {
 	}
 
 	/**
-	 * Return whether a condition holds, and no call has stored a value during the test.
+	 * Return whether a condition holds, and no fill was in progress during the test.
 	 */
 	boolean holdsWithoutAFill(BooleanSupplier condition) {
 		long left = this.left.get();
@@ -54,9 +56,8 @@ final class Fills {
 	}
 
 	/**
-	 * Return how many calls were outdated before they stored anything. A reader that has
-	 * found no outdated fill can still get such a value, so it compares this number
-	 * before and after.
+	 * Return the number of late starts so far. A reader that has found no outdated fill
+	 * can still get such a value, so it compares this number before and after.
 	 */
 	long lateStarts() {
 		return this.lateStarts.get();
@@ -90,8 +91,9 @@ final class Fills {
 	}
 
 	/**
-	 * Leave the removal of a key to its fill, because it would wait for the load.
-	 * @return {@code false} if there is none
+	 * Leave the removal of a key to its fill, because removing it here would wait for the
+	 * load.
+	 * @return {@code false} if the key has no fill
 	 */
 	boolean handOver(Object key) {
 		Fill fill = of(key);
@@ -155,7 +157,7 @@ final class Fills {
 		}
 
 		/**
-		 * A member may stay for as long as a load takes.
+		 * Note that a member runs a loader, so that waiting for this fill can take long.
 		 */
 		void setBlocking() {
 			this.blocking = true;

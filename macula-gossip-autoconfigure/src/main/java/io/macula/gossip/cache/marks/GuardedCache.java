@@ -14,9 +14,9 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.support.NoOpCache;
 
 /**
- * A view of a cache whose reads never return an entry that is older than a marked change.
- * A subclass knows where the value of a {@code put} comes from. It is as thread-safe as
- * that subclass.
+ * A view of a cache whose reads never return an entry that is older than its key's latest
+ * mark. A subclass implements {@code put}, because only it knows the value's origin. It
+ * is as thread-safe as that subclass.
  */
 public abstract class GuardedCache implements Cache {
 
@@ -106,8 +106,8 @@ public abstract class GuardedCache implements Cache {
 	}
 
 	/**
-	 * Such a read takes no lock, so an old entry counts as a miss instead of being
-	 * removed.
+	 * Return whether a read without a loader may use the key's entry. Such a read takes
+	 * no lock, so a stale entry counts as a miss instead of being removed.
 	 */
 	private boolean isReadable(Object key) {
 		// First, because a removal that leaves the queue can pass to a fill
@@ -119,7 +119,8 @@ public abstract class GuardedCache implements Cache {
 	}
 
 	/**
-	 * Only a key that has ever changed can have had a late start.
+	 * Return whether no late start can have stored the value that was just read. That
+	 * needs a key which has changed at some time.
 	 */
 	private boolean isStillReadable(Object key, long lateStarts) {
 		return this.store.fills().lateStarts() == lateStarts || !this.store.isOutdated(key, ValueOrigin.at(0));
@@ -134,7 +135,8 @@ public abstract class GuardedCache implements Cache {
 	}
 
 	/**
-	 * Nothing shows whether the store calls its loader, so each read counts as a load.
+	 * Read from a store that has its own loader. Nothing shows whether the store calls
+	 * it, so each read counts as a load.
 	 */
 	private <T> @Nullable T readThrough(Object key, Supplier<@Nullable T> read) {
 		while (true) {
@@ -213,8 +215,8 @@ public abstract class GuardedCache implements Cache {
 	}
 
 	/**
-	 * The store loads under its lock, on another thread. The caller must not wait for
-	 * that.
+	 * Retrieve from a store that loads under its lock, on another thread, without making
+	 * the caller wait for that lock.
 	 */
 	private <T> CompletableFuture<T> retrieveInBackground(Object key, Supplier<CompletableFuture<T>> loader,
 			@Nullable ValueOrigin transaction) {

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 
 /**
- * Changes a store, and marks each change first. A value is stored as part of its key's
- * {@link Fills fill}, so it is not kept if the key has changed since its
- * {@link ValueOrigin}. {@link GuardedCache} has the reads. Thread-safe.
+ * Writes to one store, and marks each change before making it. A put joins its key's
+ * {@link Fills fill}, so the value is removed again if the key has changed since the
+ * value's {@link ValueOrigin origin}. {@link GuardedCache} has the reads. Thread-safe.
  */
 public final class GuardedStore {
 
@@ -123,7 +123,8 @@ public final class GuardedStore {
 	}
 
 	/**
-	 * Mark a change, and find out whether another one has come since it began.
+	 * Mark a change, and find out whether another change of the key has come since its
+	 * origin.
 	 */
 	public Change markAndTest(Object key, ValueOrigin origin) {
 		synchronized (this.log) {
@@ -154,7 +155,7 @@ public final class GuardedStore {
 	}
 
 	/**
-	 * Mark an eviction, and make it as the application has asked.
+	 * Mark an eviction, and run the application's own call for it.
 	 * @param key the key, or {@code null} for all
 	 */
 	public boolean evict(@Nullable Object key, BooleanSupplier eviction) {
@@ -172,6 +173,11 @@ public final class GuardedStore {
 		this.log.changed(this.marks, key, Thread.currentThread().getId());
 	}
 
+	/**
+	 * Run a change on the cache without letting a wrapper inside it send the change
+	 * again. A store with a writer is cleared afterwards if a clear has overlapped the
+	 * transaction.
+	 */
 	<T> T write(@Nullable Object key, Supplier<T> change) {
 		return LocalChanges.runSentByCaller(this.cache.getName(), key,
 				this.memory.hasWriter() ? () -> this.state.clears().write(change, () -> drop(null)) : change);
@@ -212,7 +218,8 @@ public final class GuardedStore {
 	}
 
 	/**
-	 * List a key until the future that is its entry completes.
+	 * Include a key in {@link #keys()} while its entry is an incomplete future, which
+	 * Caffeine does not list.
 	 */
 	void listUntilComplete(Object key, CompletableFuture<?> entry) {
 		this.state.futures().put(key, entry);
@@ -229,7 +236,7 @@ public final class GuardedStore {
 	}
 
 	/**
-	 * Make a queued removal ahead of its turn.
+	 * Make a queued removal early, for a reader that is about to load the key.
 	 */
 	void clean(Object key, long change) {
 		if (change == 0) {
@@ -242,7 +249,7 @@ public final class GuardedStore {
 	}
 
 	/**
-	 * Make a queued removal in its turn.
+	 * Make a queued removal for the queue's thread, unless a reader has made it.
 	 * @param change the position of the change
 	 */
 	public void removeQueued(Object key, long change) {
@@ -275,10 +282,11 @@ public final class GuardedStore {
 	}
 
 	/**
-	 * Clear the memory for a change that has been marked.
+	 * Clear the store's memory, without calling its writer. The caller has marked the
+	 * change.
 	 */
 	public void clear() {
-		// A clear visits each slot that the store has ever needed
+		// Skip an empty store, because a clear visits every slot of its hash table
 		if (!this.fills.holdsWithoutAFill(this.memory::countsNoEntries)) {
 			this.state.clears().clear(() -> LocalChanges.runWithoutSending(this.memory::clear));
 		}

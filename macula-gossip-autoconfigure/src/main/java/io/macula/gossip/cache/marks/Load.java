@@ -3,10 +3,11 @@ package io.macula.gossip.cache.marks;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt at a read that may load its entry under the store's lock. A plain hit takes
- * no part in a {@link Fills fill}. Callers that wait for a load join its fill, so they
- * share its value even if that is not kept. Otherwise frequent evictions would make them
- * load one after another. Its methods are called in sequence, but on any thread.
+ * One attempt at a read that may load its entry under the store's lock. It waits for an
+ * outdated {@link Fills fill} to end, and tells whether the read must be repeated. A
+ * plain hit joins no fill. Callers that wait for a load join its fill, so they share its
+ * value even if that is not kept. Otherwise frequent evictions would make them load one
+ * after another. Its methods are called in sequence, but on any thread.
  */
 final class Load {
 

@@ -10,9 +10,9 @@ import io.macula.gossip.cache.key.KeySearch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The positions of one store's latest changes, by key. A change that has been forgotten
- * counts as a clear. Marks are added under the lock of the {@link ChangeLog}, and read
- * without a lock.
+ * The marks of one store: the position of each key's latest change. Only two generations
+ * of marks are kept, and a forgotten mark counts as a change of every key. Marks are
+ * added under the lock of the {@link ChangeLog}, and read without a lock.
  */
 final class Marks {
 
@@ -22,14 +22,25 @@ final class Marks {
 
 	private volatile Mark cleared = Mark.NONE;
 
+	/**
+	 * Stands for the forgotten marks, and applies to every key.
+	 */
 	private volatile Mark forgotten;
 
-	/** The changes of single keys so far, as if they were of one key. */
+	/**
+	 * One mark that sums up the changes of all single keys. It replaces them when their
+	 * generation is forgotten.
+	 */
 	private Mark anyKey;
 
+	/**
+	 * The position of the latest change of any key.
+	 */
 	private volatile long last;
 
-	/** The last change whose removal was queued. */
+	/**
+	 * The position of the last change whose removal was queued.
+	 */
 	private volatile long queued;
 
 	/** The queued removals up to this position have been made. */
@@ -128,7 +139,7 @@ final class Marks {
 	 *
 	 * @param position its position
 	 * @param thread the id of the thread that made it
-	 * @param ofOthers the position of the latest change that this thread did not make
+	 * @param ofOthers the position of the latest change by any other thread
 	 */
 	private record Mark(long position, long thread, long ofOthers) {
 

@@ -20,8 +20,9 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Knows the position at which a transaction began. A load inside it may read a snapshot
- * that is as old, or an entity that it has read before. Thread-safe.
+ * Records the position at which each transaction began. A load inside a transaction
+ * counts as that old, because it may read the transaction's snapshot, or an entity that
+ * it has read before. Thread-safe.
  */
 public final class TransactionStarts {
 

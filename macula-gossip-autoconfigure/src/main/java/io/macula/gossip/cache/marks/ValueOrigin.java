@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When the work began that produces a value. The value is outdated if its key has changed
- * since.
+ * The origin of a value: when the load or the change began that produces it. The value is
+ * outdated if its key has changed since.
  *
  * @param position the position of the {@link ChangeLog} at that time
  * @param thread the id of a thread or a reactive call whose own changes do not outdate

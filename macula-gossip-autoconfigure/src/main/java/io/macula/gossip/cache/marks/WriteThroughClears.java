@@ -6,9 +6,9 @@ import java.util.function.Supplier;
 import io.macula.gossip.broadcast.order.Transactions;
 
 /**
- * Counts the clears of a store that has a writer. A write there lasts until its
- * transaction ends. If a clear drops the entry before that, another thread can load the
- * old row, so the store is cleared again. Thread-safe.
+ * Clears a write-through store again if a clear has overlapped a write's transaction. The
+ * first clear drops the new entry before the commit, so another thread can load the old
+ * row. Thread-safe.
  */
 final class WriteThroughClears {
 

@@ -4,8 +4,9 @@ import org.springframework.aop.RawTargetAccess;
 import org.springframework.cache.Cache;
 
 /**
- * A cache that sends the application's direct evictions. It is an instance of the class
- * of the cache that it wraps, so casts keep working.
+ * A decorator that sends the evictions which application code makes directly on a
+ * {@code Cache}. Where possible it has the class of the cache that it wraps, so casts
+ * keep working.
  */
 public interface CacheWrapper extends RawTargetAccess {
 

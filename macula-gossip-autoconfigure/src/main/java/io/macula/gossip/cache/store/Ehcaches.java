@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds out what JCache does not show of an Ehcache.
+ * Reads from Ehcache's internals what the JCache API does not offer: whether a cache has
+ * a loader or a writer, and its keys without side effects.
  */
 final class Ehcaches {
 

@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Marks the change that the starter is making on this thread. An application's decorator
- * can pass it on to a {@link CacheWrapper}, which must not send it again.
+ * Flags the cache change that the starter is making on this thread. An application's
+ * decorator can pass it on to a {@link CacheWrapper}, which must not send it again.
  */
 public final class LocalChanges {
 
@@ -54,7 +54,7 @@ public final class LocalChanges {
 	}
 
 	/**
-	 * Return whether an eviction is part of a change that this thread has marked.
+	 * Return whether an eviction is part of a change that this thread has flagged.
 	 */
 	public static boolean isSendingSuppressed(String cache, @Nullable Object key) {
 		for (Change change = current.get(); change != null; change = change.outer()) {
