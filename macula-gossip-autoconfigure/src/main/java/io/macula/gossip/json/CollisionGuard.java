@@ -14,9 +14,9 @@ import io.macula.gossip.etf.Keys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses colliding {@link Keys} while either version of Jackson reads the members of a
- * set or the keys of maps. Their hash codes are not known earlier, because they are those
- * of the declared type. Not thread-safe.
+ * Refuses a received set or map in which many {@link Keys} have the same hash code,
+ * because filling it would take quadratic time. The check runs while Jackson reads,
+ * because the hash codes are those of the declared type. Not thread-safe.
  */
 public final class CollisionGuard {
 

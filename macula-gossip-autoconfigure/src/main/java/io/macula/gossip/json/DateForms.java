@@ -20,10 +20,11 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The forms in which a {@link Date} or {@link Calendar} arrives equal, for both versions
- * of Jackson. Under a {@code date-format} that is epoch milliseconds, because a pattern
- * such as {@code SSS'Z'} would read ISO text in its own zone. Types of {@code java.sql}
- * are compared by name, because that module is optional.
+ * Chooses the JSON form in which a {@link Date} or {@link Calendar} arrives equal, for
+ * both versions of Jackson. If the application sets a {@code date-format}, that form is
+ * epoch milliseconds, because a pattern such as {@code SSS'Z'} would read ISO text in its
+ * own zone. Types of {@code java.sql} are compared by name, because that module is
+ * optional.
  */
 public final class DateForms {
 

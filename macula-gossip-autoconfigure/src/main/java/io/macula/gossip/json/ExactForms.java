@@ -17,7 +17,9 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules that {@code ExactValues} and {@code ExactValues} share.
+ * The rules that keep a number, time or enum constant unchanged on its way, and the
+ * Jackson features that are reset for that. The {@code ExactValues} class of each Jackson
+ * version applies them.
  */
 public final class ExactForms {
 

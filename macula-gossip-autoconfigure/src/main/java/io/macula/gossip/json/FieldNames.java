@@ -24,7 +24,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * The JSON field names that each Java type accepts. Thread-safe.
+ * Lists the spellings of a property under Jackson's naming strategies, and records the
+ * field names that each type accepts. That detects JSON which has none of a type's
+ * fields. Thread-safe.
  */
 public final class FieldNames {
 

@@ -13,8 +13,9 @@ import org.springframework.core.ResolvableType;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A final field that Jackson sets because it has a getter. JSON loses types, so the value
- * from the receiver's constructor may be better than the one that arrives.
+ * Sets a final field that has a getter from received JSON. JSON loses types, so the field
+ * keeps the value from the receiver's constructor if that has the same JSON, or if the
+ * received value cannot be restored.
  *
  * @param field the field, made accessible
  * @param getter its getter, if that has another type; the received value is then raw JSON

@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * Where the declared type decides what a value of a tree means, for both versions of
- * Jackson.
+ * Converts the values of a tree whose meaning depends on the declared type, for both
+ * versions of Jackson. For example, an Erlang binary can be text or bytes, and a list can
+ * be a charlist or a keyword list.
  */
 public final class TreeCoercions {
 
@@ -29,6 +30,9 @@ public final class TreeCoercions {
 	 */
 	public static final Set<Class<?>> SCALARS = Set.of(String.class, byte[].class, ByteBuffer.class, BigDecimal.class);
 
+	/**
+	 * The types that hold raw bytes, to which {@link #refuseText} applies.
+	 */
 	public static final Set<Class<?>> BYTES = Set.of(byte[].class, Byte[].class, ByteBuffer.class);
 
 	private static final int MAX_DIGITS = 1000;

@@ -8,8 +8,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the keys of one tree that are not text through Jackson, which has only text for
- * names. Not thread-safe.
+ * Carries the map keys of one tree that are not text, such as atoms and numbers, through
+ * Jackson, which allows only text. Each gets a placeholder name, which is replaced
+ * afterwards. Not thread-safe.
  */
 public final class TreeKeys {
 

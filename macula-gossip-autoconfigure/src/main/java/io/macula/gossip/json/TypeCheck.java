@@ -32,9 +32,10 @@ import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /**
- * Refuses a type of which nothing would be sent, and warns once about each other that
- * cannot arrive whole, judging by Jackson's description of it. It never sees a value, and
- * is quiet where the application has chosen what travels. Thread-safe.
+ * Checks a type before its values are sent. It refuses a type whose JSON would be empty,
+ * and warns once about one that would lose fields or be unreadable. It uses only a
+ * {@link TypeDescription} and never a value, and is quiet where the application's
+ * annotations choose what is sent. Thread-safe.
  */
 public final class TypeCheck implements CheckingConverter {
 

@@ -90,9 +90,30 @@ public record TypeDescription(Class<?> type, @Nullable Obstacle obstacle, boolea
 		return names.stream().map((name) -> this.type.getSimpleName() + "." + name).toList();
 	}
 
+	/**
+	 * Why Jackson cannot read a type from its own JSON.
+	 */
 	public enum Obstacle {
 
-		NO_CONSTRUCTOR, ABSTRACT, MAP_KEY, JACKSON_3_0
+		/**
+		 * It has no constructor or factory method that Jackson can use.
+		 */
+		NO_CONSTRUCTOR,
+
+		/**
+		 * It is abstract, and its JSON has no type id.
+		 */
+		ABSTRACT,
+
+		/**
+		 * It is the key of a map, and cannot be read back from its text.
+		 */
+		MAP_KEY,
+
+		/**
+		 * Jackson 3.0 fails on the aliases of a class from which it removes a property.
+		 */
+		JACKSON_3_0
 
 	}
 

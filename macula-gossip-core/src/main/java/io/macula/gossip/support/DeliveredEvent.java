@@ -6,8 +6,8 @@ import io.macula.gossip.GossipEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows the membership event that the current thread is delivering, which a listener need
- * not take as a parameter. Its frame also marks that thread's stack.
+ * Holds the membership event that the current thread is delivering, so that a feature can
+ * find it even if the listener does not take it as a parameter.
  */
 public final class DeliveredEvent {
 

@@ -12,9 +12,8 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipStatus;
 
 /**
- * Tells whether a node may not have found the others yet, and waits for that. Joining
- * ends with time and not with an event, so this class polls while somebody waits.
- * Thread-safe.
+ * Tells whether a node is still joining, and waits for the end of that. Joining ends with
+ * time and not with an event, so this class polls while somebody waits. Thread-safe.
  */
 public final class JoinProgress {
 

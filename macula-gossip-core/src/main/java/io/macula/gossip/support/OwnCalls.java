@@ -9,9 +9,9 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the calls of the starter's features, which must not fail because the application
- * has used up the calls or the threads. An application's own messenger gets ordinary
- * calls.
+ * Makes the remote calls of the starter's features. They bypass the limit on pending
+ * calls, so they do not fail when the application has used up the calls or the threads.
+ * An application's own messenger gets ordinary calls.
  */
 public final class OwnCalls {
 

@@ -8,8 +8,8 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What protocols of OTP and the starter's features need beyond a {@link GossipMessenger}.
- * The library's messenger implements it.
+ * The internal operations of the starter's own {@link GossipMessenger}, for its features
+ * and for OTP's protocols. A mock or an application's own messenger does not have them.
  */
 public interface ProcessDirectory {
 

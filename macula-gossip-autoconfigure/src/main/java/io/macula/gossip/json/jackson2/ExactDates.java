@@ -35,7 +35,8 @@ import io.macula.gossip.json.DateForms;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Jackson 2 counterpart of {@code ExactDates}.
+ * Makes Jackson 2 write and read dates in the exact forms of {@link DateForms}, unless
+ * the application has its own serializer, deserializer or annotation.
  */
 final class ExactDates {
 

@@ -37,7 +37,8 @@ import io.macula.gossip.json.OmittedNulls;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Jackson 2 counterpart of {@code ExactValues}.
+ * Undoes the settings and defaults of Jackson 2 that change a value on its way. The
+ * application's modules, mix-ins and naming stay.
  */
 final class ExactValues {
 

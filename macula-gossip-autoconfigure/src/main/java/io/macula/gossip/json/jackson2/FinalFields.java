@@ -23,7 +23,7 @@ import io.macula.gossip.json.FinalField;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Jackson 2 counterpart of {@code FinalFields}.
+ * Makes Jackson 2 set each final field that has a getter through a {@link FinalField}.
  */
 final class FinalFields extends BeanDeserializerModifier {
 

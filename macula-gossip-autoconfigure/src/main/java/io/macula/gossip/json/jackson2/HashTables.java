@@ -20,7 +20,7 @@ import com.fasterxml.jackson.databind.type.CollectionType;
 import io.macula.gossip.json.CollisionGuard;
 
 /**
- * The Jackson 2 counterpart of {@code HashTables}.
+ * Makes Jackson 2 read sets and the keys of maps through a {@link CollisionGuard}.
  */
 @SuppressWarnings("serial")
 final class HashTables extends BeanDeserializerModifier {

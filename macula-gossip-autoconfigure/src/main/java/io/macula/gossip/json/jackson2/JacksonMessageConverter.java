@@ -28,8 +28,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The Jackson 2 counterpart of {@code JacksonMessageConverter}, with the same rules:
- * default typing is off, and fractions are not truncated to integers.
+ * Converts messages to and from JSON and trees with Jackson 2. It uses copies of the
+ * application's mapper, without default typing and without the settings that would change
+ * a value, such as truncating a fraction to an integer.
  */
 public final class JacksonMessageConverter implements GossipMessageConverter, TreeConverter, CheckingConverter {
 

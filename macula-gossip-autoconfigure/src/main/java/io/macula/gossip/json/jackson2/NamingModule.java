@@ -27,7 +27,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 
 /**
- * The Jackson 2 counterpart of {@code NamingModule}. Thread-safe.
+ * Lets Jackson 2 read a field under any standard naming strategy, because each node
+ * writes with its own. It also detects JSON that has none of a type's fields, which would
+ * otherwise become an object of nulls and zeros. Thread-safe.
  */
 public final class NamingModule extends SimpleModule {
 

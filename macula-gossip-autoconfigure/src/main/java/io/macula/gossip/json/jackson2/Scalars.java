@@ -16,7 +16,8 @@ import com.fasterxml.jackson.databind.type.ArrayType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Jackson 2 counterpart of {@code Scalars}.
+ * Lets a rule of {@code TreeCoercions} convert or refuse a scalar value before Jackson 2
+ * reads it as one of the given types.
  */
 final class Scalars extends BeanDeserializerModifier {
 

@@ -17,7 +17,7 @@ import io.macula.gossip.json.TreeCoercions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Jackson 2 counterpart of {@code TreeReader}. Thread-safe.
+ * Converts trees to objects with Jackson 2. Thread-safe.
  */
 final class TreeReader {
 

@@ -21,7 +21,9 @@ import io.macula.gossip.message.ErlangForms;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Jackson 2 counterpart of {@code TreeWriter}. Thread-safe.
+ * Converts objects to trees with Jackson 2. The application's annotations and modules
+ * apply. Its default naming and inclusion do not, because Elixir code matches on the
+ * keys. Thread-safe.
  */
 final class TreeWriter {
 

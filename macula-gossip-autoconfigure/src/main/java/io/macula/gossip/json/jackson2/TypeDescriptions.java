@@ -34,7 +34,8 @@ import io.macula.gossip.json.TypeDescription;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Jackson 2 counterpart of {@code TypeDescriptions}.
+ * Describes types for the {@link TypeCheck} with Jackson 2. A container stands for its
+ * elements.
  */
 final class TypeDescriptions {
 

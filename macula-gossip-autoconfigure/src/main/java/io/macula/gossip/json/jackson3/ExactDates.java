@@ -32,8 +32,8 @@ import tools.jackson.databind.util.ClassUtil;
 import tools.jackson.databind.util.StdDateFormat;
 
 /**
- * Applies {@link DateForms} to Jackson 3, unless the application has its own serializer,
- * deserializer or annotation.
+ * Makes Jackson 3 write and read dates in the exact forms of {@link DateForms}, unless
+ * the application has its own serializer, deserializer or annotation.
  */
 final class ExactDates {
 

@@ -43,8 +43,8 @@ import tools.jackson.databind.ser.std.NullSerializer;
 
 /**
  * Undoes the settings and defaults of Jackson 3 that change a value on its way. The
- * application's modules, mix-ins and naming stay. The baseline reads all that the result
- * writes.
+ * application's modules, mix-ins and naming stay. The previous release can read all that
+ * the resulting mapper writes.
  */
 public final class ExactValues {
 

@@ -22,7 +22,7 @@ import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.jsontype.TypeDeserializer;
 
 /**
- * Makes Jackson 3 set each {@link FinalField} by its rule.
+ * Makes Jackson 3 set each final field that has a getter through a {@link FinalField}.
  */
 final class FinalFields extends ValueDeserializerModifier {
 

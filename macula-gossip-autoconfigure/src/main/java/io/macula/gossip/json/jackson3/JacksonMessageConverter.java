@@ -22,8 +22,9 @@ import tools.jackson.databind.module.SimpleModule;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Converts messages to and from JSON with Jackson 3. It uses the application's mapper
- * settings, but does not truncate fractions to integers.
+ * Converts messages to and from JSON and trees with Jackson 3. It uses copies of the
+ * application's mapper, without default typing and without the settings that would change
+ * a value, such as truncating a fraction to an integer.
  */
 public final class JacksonMessageConverter implements GossipMessageConverter, TreeConverter, CheckingConverter {
 

@@ -15,7 +15,8 @@ import tools.jackson.databind.deser.std.DelegatingDeserializer;
 import tools.jackson.databind.type.ArrayType;
 
 /**
- * Applies a rule of {@code TreeCoercions} before Jackson 3 reads some types.
+ * Lets a rule of {@code TreeCoercions} convert or refuse a scalar value before Jackson 3
+ * reads it as one of the given types.
  */
 final class Scalars extends ValueDeserializerModifier {
 

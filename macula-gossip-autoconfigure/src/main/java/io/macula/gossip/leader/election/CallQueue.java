@@ -11,12 +11,13 @@ import java.util.Set;
 import io.macula.gossip.NodeName;
 
 /**
- * Decides which peers a node calls with its claim, one call to each at a time.
+ * Decides when this node sends its claim to each linked instance, with one call to each
+ * at a time.
  * <p>
- * A peer that has to confirm a change is called at once. A vote that only reports another
- * leader goes to a few peers at once and then to one at a time, because every follower
- * has one for every other. Meanwhile a later vote replaces it, or it travels in the
- * response to that peer's own call. Used under the election's lock.
+ * An instance that has to confirm a change is called at once. A vote that only reports
+ * who leads goes to a few instances at once and then to one at a time, because every
+ * follower has such a report for every other. Meanwhile a later vote replaces it, or it
+ * travels in the response to that instance's own call. Used under the election's lock.
  */
 final class CallQueue {
 

@@ -12,11 +12,11 @@ import io.macula.gossip.leader.report.JobReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a candidate reports of itself.
+ * The state that a candidate sends to the other instances.
  *
  * @param version grows with each change, so that a late message is recognized
- * @param ticket its place in the queue, greater than every ticket that it had seen; 0 if
- * it has none
+ * @param ticket its place in the queue for the lead, greater than every ticket that it
+ * had seen; 0 if it has none
  * @param isolated whether it took the ticket alone and nobody has joined it since. Such a
  * ticket says nothing about who came first.
  * @param leading whether it is the leader, or is still stepping down

@@ -92,6 +92,9 @@ public interface ClusterState {
 	 */
 	record Inputs(@Nullable NodeName self, List<GossipNode> nodes, boolean ready) {
 
+		/**
+		 * The inputs of a node that takes no part, such as one that is not running.
+		 */
 		public static final Inputs NONE = new Inputs(null, List.of(), false);
 
 		public Inputs {

@@ -11,10 +11,11 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether this instance may act for a node that has gone silent. If it is the one
- * that is cut off, the others go silent one at a time. So each other candidate must have
- * answered since, or be down too, and half of those before the losses must remain. Used
- * under the election's lock, except for its warnings.
+ * Decides whether a silent node is lost, or this instance is the one that is cut off. A
+ * cut-off instance sees the others go silent one at a time. So a node counts as lost only
+ * when every other candidate has confirmed a newer claim or is down too, and at least
+ * half of the earlier candidates remain. Until then, {@code @LeaderOnly} calls for that
+ * node are held. Used under the election's lock, except for its warnings.
  */
 final class CutOffCheck {
 
@@ -51,7 +52,7 @@ final class CutOffCheck {
 	}
 
 	/**
-	 * A node has gone silent.
+	 * Begin a check, because a node has gone silent.
 	 * @return the number to pass to {@link #allows}
 	 */
 	long ask() {
@@ -66,7 +67,7 @@ final class CutOffCheck {
 	}
 
 	/**
-	 * Return what tells whether the questions so far have been answered.
+	 * Return a test of whether the checks begun so far have passed.
 	 */
 	BooleanSupplier latestAnswer() {
 		long question = this.asked;
@@ -162,7 +163,7 @@ final class CutOffCheck {
 	 *
 	 * @param election the election that sends it
 	 * @param version its version
-	 * @param asked the last question before it
+	 * @param asked the number of the last check that began before it
 	 */
 	private record Round(Election election, long version, long asked) {
 	}

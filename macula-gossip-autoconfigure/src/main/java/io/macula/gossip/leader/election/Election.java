@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One node's part in the election, after Lamport's bakery algorithm. A ready node takes a
  * ticket above all that it knows. It takes a ticket, and later the lead, only after every
- * peer has confirmed its previous step.
+ * linked instance has confirmed its previous claim.
  * <p>
  * Each node votes for one candidate: the leader, or else the lowest ticket that reaches
  * enough nodes. A candidate leads while it has the minimum number of votes. A node votes
  * for another candidate only after the previous one has confirmed the withdrawal, so no
  * vote counts twice.
  * <p>
- * A change goes only to the peers that act on it, and the others get it with the next
+ * A change goes only to the instances that act on it, and the others get it with the next
  * call or response. So a follower that joins or leaves causes no call between the other
  * nodes.
  * <p>
@@ -54,7 +54,9 @@ final class Election {
 
 	private final ElectionLog log;
 
-	/** The version that each leader has to confirm. */
+	/**
+	 * The version of this node's claim that each leader has to confirm.
+	 */
 	private long versionForLeaders;
 
 	/** Whether a claim since the last step may have cost this node the lead. */
@@ -178,7 +180,7 @@ final class Election {
 	}
 
 	/**
-	 * Return whether every peer has confirmed what concerns it.
+	 * Return whether every peer has confirmed the version of the claim that it needs.
 	 */
 	boolean isReported() {
 		return this.peers.all().stream().allMatch(LinkedInstance::isUpToDate);
@@ -232,7 +234,7 @@ final class Election {
 	}
 
 	/**
-	 * Decide.
+	 * Decide this node's ticket, its vote and whether it leads.
 	 * @param accepting whether this node accepts traffic
 	 * @param minority whether it must not lead, because it may be cut off
 	 * @param connecting whether nodes are discovered but not connected
@@ -278,8 +280,9 @@ final class Election {
 	}
 
 	/**
-	 * Return the peers that may be cut off, if this node is new. It is then on their
-	 * side, and does not know what they have lost.
+	 * Return the peers that wait because they may be cut off, if this node has never had
+	 * a ticket. It must wait with them, because it is on their side of the partition and
+	 * has not seen their losses.
 	 */
 	List<NodeName> awaitedPeers() {
 		return (this.hasQueued || this.claim.waiting()) ? List.of()
@@ -297,7 +300,8 @@ final class Election {
 	}
 
 	/**
-	 * This node is running, and has nothing to decide.
+	 * Note that this node is running, in place of a step, so that the interval does not
+	 * count as a pause.
 	 */
 	void keepAwake(long now) {
 		this.steppedAt = now;
@@ -345,9 +349,9 @@ final class Election {
 	}
 
 	/**
-	 * A stopping node elects no one if those that stay are enough. A successor that won
-	 * with its vote would lose the lead when it leaves, unless another vote had come by
-	 * then.
+	 * Return whether this node votes for no new leader, because it is stopping and those
+	 * that stay are enough. A successor that won with its vote would lose the lead when
+	 * it leaves, unless another vote had come by then.
 	 */
 	private boolean abstains() {
 		return this.stopping && this.settings.minimumNodes() > 1
@@ -403,7 +407,8 @@ final class Election {
 	}
 
 	/**
-	 * The others may have taken this node down, so it must find them before it leads.
+	 * Drop the ticket and repeat the initial delay. The others may have detected this
+	 * node as down, so it must find them before it leads.
 	 */
 	void listenAgain(long now) {
 		this.listeningSince = now;
@@ -443,7 +448,8 @@ final class Election {
 	}
 
 	/**
-	 * Return the calls to make: one to each peer that has not confirmed what concerns it.
+	 * Return the calls to make: one to each peer that has not confirmed the version of
+	 * the claim that it needs.
 	 */
 	List<Call> takeCalls(long now) {
 		return this.calls.take(this.claim.version(), now)

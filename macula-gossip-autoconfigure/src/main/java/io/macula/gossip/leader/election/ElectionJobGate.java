@@ -10,8 +10,9 @@ import io.macula.gossip.leader.gate.TaskLedger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a job begin by the state of the election, and tells the other candidates of its
- * start and end at once. It shares the runner's lock. Thread-safe.
+ * The {@link JobGate} of an elected leadership. It lets a job begin if this instance
+ * leads and no previous leader still runs the job, and sends any resulting claims at
+ * once. It uses the election's lock. Thread-safe.
  */
 public final class ElectionJobGate implements JobGate {
 

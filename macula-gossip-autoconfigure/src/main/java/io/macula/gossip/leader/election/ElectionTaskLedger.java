@@ -11,8 +11,9 @@ import io.macula.gossip.leader.report.TaskTimes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shares the runs of the scheduler's tasks with the other candidates. It uses the
- * runner's lock. Thread-safe.
+ * The {@link TaskLedger} of an elected leadership. It announces each scheduled run to the
+ * other candidates before the run starts, so that a successor does not repeat it. It uses
+ * the election's lock. Thread-safe.
  */
 final class ElectionTaskLedger implements TaskLedger {
 

@@ -11,9 +11,10 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a candidate go first that has all of this instance's jobs and more, as a worker
- * beside a web instance does. Any other difference looks like a rename. Used under the
- * election's lock.
+ * Gives up this instance's ticket in favour of a candidate that has all of its jobs and
+ * more, such as a worker beside a web instance. Otherwise the further jobs would run
+ * nowhere. Any other difference is ignored, because it looks like a renamed job. Used
+ * under the election's lock.
  */
 final class FullerCandidates {
 

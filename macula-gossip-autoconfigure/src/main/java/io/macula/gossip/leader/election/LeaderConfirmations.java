@@ -13,10 +13,11 @@ import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether another instance leads after a given moment, and so makes the calls
- * for a node that went down then. A leader that has just failed still looks like one, so
- * it must confirm a new claim. A leader that may be cut off holds those calls, and may
- * stop before it makes them. Used under the election's lock.
+ * Finds out whether another instance handles a node's departure, so that this one can
+ * drop the {@code @LeaderOnly} listener calls that it holds for it. A leader that has
+ * just failed still looks like one, so it must confirm a claim that is newer than the
+ * departure. For a silent node, a leader that may be cut off does not count, because it
+ * holds its own calls and may stop before it makes them. Used under the election's lock.
  */
 final class LeaderConfirmations {
 

@@ -11,9 +11,9 @@ import io.macula.gossip.leader.report.JobState;
 import org.apache.commons.logging.Log;
 
 /**
- * Reports the first call of each job that was skipped for good while there was no leader.
- * Any start or handover can do that to a frequent job, so the report waits to see whether
- * the job runs. Used under the election's lock.
+ * Logs the first call of each job that was skipped while there was no leader, and will
+ * not be repeated. Any start or handover can do that to a frequent job, so the message
+ * waits to see whether the job runs after all. Used under the election's lock.
  */
 final class LostCalls {
 

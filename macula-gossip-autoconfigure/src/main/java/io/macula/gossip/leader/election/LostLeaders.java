@@ -9,10 +9,10 @@ import io.macula.gossip.NodeName;
 import org.apache.commons.logging.Log;
 
 /**
- * Keeps a leader whose link has closed without a leave message, because a proxy or
- * firewall may have reset the link. To the election, that link looks silent until the
- * leader links again, refuses a connection, or has done neither in time. Used under the
- * election's lock.
+ * Delays a takeover when the leader's link closes without a leave message, because a
+ * proxy or firewall may only have reset the link. The election still sees the old link
+ * until the leader links again, refuses a connection, or has done neither in time. Used
+ * under the election's lock.
  */
 final class LostLeaders {
 

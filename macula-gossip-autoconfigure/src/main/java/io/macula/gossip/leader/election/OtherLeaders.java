@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import io.macula.gossip.NodeName;
 
 /**
- * Finds the leaders other than this node in the claims of its peers. Used under the
- * election's lock.
+ * Finds the leaders other than this node in the claims of the linked instances. Used
+ * under the election's lock.
  */
 final class OtherLeaders {
 

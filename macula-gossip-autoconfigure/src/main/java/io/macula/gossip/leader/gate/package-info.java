@@ -1,6 +1,10 @@
 /**
- * What the jobs know of the election. A {@code JobGate} says whether a job may begin
- * here, and a {@code TaskLedger} knows which runs of a task the leaders have started.
+ * The interfaces through which {@code @LeaderOnly} calls consult the election, so that
+ * neither side depends on the other. A <em>job</em> is a {@code @LeaderOnly} method. A
+ * <em>task</em> is what Spring's scheduler executes, and may call several jobs. A
+ * <em>run</em> is one execution of a task, and has a <em>due time</em> if all instances
+ * share its schedule, as with cron. Start at {@code JobGate}, which says whether a job
+ * may begin here. Its {@code TaskLedger} knows which runs the leaders have started.
  */
 @Internal
 @NullMarked

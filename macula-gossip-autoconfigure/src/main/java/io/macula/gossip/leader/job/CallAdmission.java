@@ -22,7 +22,7 @@ import org.springframework.util.function.SingletonSupplier;
 /**
  * Decides for each call of a {@link LeaderOnly} method whether it runs here:
  * <ul>
- * <li>A call from a scheduler's task follows its {@link TaskRun}.</li>
+ * <li>A call from a scheduler's task runs if its {@link TaskRun} does.</li>
  * <li>A call for a node that is down may be held in {@link NodeDownCalls}.</li>
  * <li>Any other call runs if this instance leads. If not, a start-up task is postponed in
  * {@link StartUpCalls}, and the rest is never repeated.</li>
@@ -86,6 +86,10 @@ public final class CallAdmission {
 		this.gate.get().awaitLostLeader();
 	}
 
+	/**
+	 * Describe the departure of a silent node, which is certain only once this instance
+	 * is known not to be cut off.
+	 */
 	NodeDown unlessCutOff(Job job, NodeDownEvent event) {
 		return this.reachChecks.departure(this.gate.get(), job, event);
 	}
@@ -112,9 +116,11 @@ public final class CallAdmission {
 	}
 
 	/**
-	 * Return whether a call of a task may proceed. If so, {@link #end} must follow.
+	 * Return whether a call in the run of a task may proceed. If so, {@link #end} must
+	 * follow.
 	 * @param mayWait whether this thread may wait for the other candidates
-	 * @param hold lets a stop wait for the whole run, and returns what ends that
+	 * @param hold makes a shutdown wait for the whole run, and returns the action that
+	 * ends the wait
 	 */
 	public boolean beginInRun(Job job, TaskRun run, boolean mayWait, Supplier<Runnable> hold) {
 		if (run.begin(job.name(), mayWait, hold)) {
@@ -161,7 +167,8 @@ public final class CallAdmission {
 	}
 
 	/**
-	 * Only the application knows whether every instance makes such a call.
+	 * Log a skipped call at level INFO, because only the application knows whether every
+	 * instance makes it.
 	 */
 	private void reportSkipped(Job job) {
 		if (this.gate.get().runsElsewhere(job.name())) {
@@ -182,8 +189,8 @@ public final class CallAdmission {
 	/**
 	 * Return whether a listener's call for a node that is down may proceed. If not, it is
 	 * held in case this instance comes to lead.
-	 * @param ordered whether it follows the held calls; those that a listener makes
-	 * itself can be too many to queue
+	 * @param ordered whether it must queue behind the held calls; the calls that a
+	 * listener's own code makes need not, because they can be too many
 	 * @param later makes the call without asking again, and then calls {@link #end}
 	 */
 	public boolean begin(Job job, NodeDown down, boolean ordered, Runnable later) {
@@ -211,7 +218,8 @@ public final class CallAdmission {
 	}
 
 	/**
-	 * Start what this instance owes, as far as it may now.
+	 * Start the held calls, postponed start-up tasks and late runs that this instance may
+	 * start. Called after each step of the election.
 	 */
 	public void step() {
 		this.nodeDowns.values().forEach(NodeDownCalls::deliverSoon);
@@ -220,7 +228,7 @@ public final class CallAdmission {
 	}
 
 	/**
-	 * A bean is being destroyed, so its calls are no longer owed.
+	 * A bean is being destroyed, so its postponed calls are dropped.
 	 */
 	public void forget(Object bean) {
 		this.startUpCalls.forget(bean);

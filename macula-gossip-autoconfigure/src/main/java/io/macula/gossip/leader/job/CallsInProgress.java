@@ -20,7 +20,8 @@ import io.macula.gossip.leader.task.TaskRun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of {@code @LeaderOnly} methods that are in progress, for the shutdown.
+ * Tracks the calls of {@code @LeaderOnly} methods that are in progress, so that a
+ * shutdown can wait for them, interrupt them and report those that do not finish.
  * Thread-safe.
  */
 @Internal

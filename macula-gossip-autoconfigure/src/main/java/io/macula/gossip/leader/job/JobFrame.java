@@ -7,7 +7,8 @@ import io.macula.gossip.leader.task.TaskRun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Marks the stack of a thread that is inside a job.
+ * Puts a recognizable frame on the stack of a thread that is inside a job. A shutdown
+ * uses it to avoid waiting for the job that has started that shutdown.
  */
 final class JobFrame {
 

@@ -28,8 +28,9 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Makes, skips and repeats Spring's calls of {@link LeaderOnly} methods, as
- * {@link CallAdmission} decides. Thread-safe.
+ * Carries out what {@link CallAdmission} decides for an intercepted call of a
+ * {@link LeaderOnly} method: it proceeds, skips the call, or makes it later. It owns the
+ * threads for postponed and held calls. Thread-safe.
  */
 public final class JobInvoker {
 
@@ -101,7 +102,8 @@ public final class JobInvoker {
 	}
 
 	/**
-	 * With {@code STOPPED} the other node is alive, and the election may not know yet
+	 * Return whether a call is for a {@code NodeDownEvent} that no instance should act
+	 * on. With {@code STOPPED} the other node is alive, and the election may not know yet
 	 * that this one has left. An untrusted node can have any name and metadata.
 	 */
 	private boolean isForNoLoss(Job job, Caller caller, ProxyMethodInvocation call) {
@@ -114,7 +116,8 @@ public final class JobInvoker {
 	}
 
 	/**
-	 * A listener's call is held for any departure, and another call for a silent node.
+	 * Return the departure for which a call may be held. A listener's call is held for
+	 * any departure, and any other call only for a silent node.
 	 */
 	private @Nullable NodeDown departureToHoldFor(Job job, Caller caller, ProxyMethodInvocation call) {
 		NodeDown listened = listenedDeparture(job, caller, call);
@@ -149,7 +152,8 @@ public final class JobInvoker {
 	}
 
 	/**
-	 * A stop waits for the rest of a run, and not only for the call in progress.
+	 * Make a shutdown wait for the rest of a run, and not only for the call in progress.
+	 * @return ends that wait
 	 */
 	private Runnable holdForRun(Job job, Caller caller) {
 		Consumer<Boolean> end = (job.reactive() == null) ? this.running.begin(job, caller) : (cancelled) -> {
@@ -158,8 +162,8 @@ public final class JobInvoker {
 	}
 
 	/**
-	 * Wait until the start-up tasks that this instance owes have run, or it is known not
-	 * to lead.
+	 * Wait until the postponed start-up tasks have run, or this instance is known not to
+	 * lead.
 	 */
 	public void awaitStartUpTasks() {
 		this.keepAlive.awaitBeforeExit();
@@ -238,7 +242,7 @@ public final class JobInvoker {
 	}
 
 	/**
-	 * Continue a held call with the advice inside this one. A second pass through
+	 * Continue a held call from this point of its advice chain. A second pass through
 	 * {@code @Async} would lose the order.
 	 */
 	private void resume(Job job, Caller caller, ProxyMethodInvocation call) {

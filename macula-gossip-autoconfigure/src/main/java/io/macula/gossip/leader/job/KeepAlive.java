@@ -14,9 +14,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a command-line application's JVM alive while it owes start-up tasks, because all
- * other threads of the starter are daemons. If a task fails, the JVM ends with an exit
- * code that says so. Thread-safe.
+ * Keeps a command-line application's JVM alive until its postponed start-up tasks have
+ * run, because all other threads of the starter are daemons. If a task fails, the JVM
+ * ends with an exit code that says so. Thread-safe.
  */
 final class KeepAlive {
 

@@ -15,8 +15,9 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 
 /**
- * A {@link LeaderOnly} method that events are delivered to. Another method's call is held
- * only for a silent node, because it may need its caller's transaction or identity.
+ * Describes a {@link LeaderOnly} method that is an event listener, whose calls can be
+ * held for any node that goes down. Another method's call is held only for a silent node,
+ * because it may need its caller's transaction or identity.
  *
  * @param impliesNodeDown whether it names {@link NodeDownEvent} only in its annotation
  * @param async whether it may take long without delaying other listeners

@@ -7,7 +7,7 @@ import io.macula.gossip.NodeDownEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The departure that a listener is called for.
+ * The departure of a node, as the reason for a call that may be held.
  *
  * @param event describes it in the log; {@code null} if the listener does not take its
  * event

@@ -11,9 +11,10 @@ import io.macula.gossip.support.context.OptionalClass;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Makes the calls for a silent node depend on this instance's not being cut off. They
- * share one check, because a listener may make thousands. A caller waits for the answer
- * if it can, so that its call keeps its order and its transaction. Thread-safe.
+ * Checks that this instance is not cut off before a job is called for a silent node. The
+ * calls for one event share one check, because a listener may make thousands. A caller
+ * waits for the result if it can, so that its call keeps its order and its transaction.
+ * Thread-safe.
  */
 final class ReachChecks {
 

@@ -10,7 +10,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
 /**
- * Counts the real runs of one job on this instance. Thread-safe.
+ * Counts the calls of one job that this instance has run rather than skipped, for the
+ * metrics. It logs once if they overlap. Thread-safe.
  */
 @Internal
 public final class RunCounters {

@@ -62,7 +62,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Proxies the beans that have {@link LeaderOnly} methods.
+ * Proxies the beans that have {@link LeaderOnly} methods, checks those methods, and
+ * declares them to the election. It owns the {@link JobInvoker}, and installs the
+ * {@link TrackingScheduler}.
  */
 @Internal
 public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor

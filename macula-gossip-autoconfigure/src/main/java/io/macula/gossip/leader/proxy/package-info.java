@@ -1,5 +1,8 @@
 /**
- * Finds, checks and proxies the methods that run only on the leader.
+ * Finds the {@code @LeaderOnly} methods, called <em>jobs</em>, and proxies their beans so
+ * that each call goes to the {@code JobInvoker}. Most classes here are start-up checks.
+ * They refuse the annotation, or warn, where a call would bypass the proxy or a follower
+ * would drop work. Start at {@code LeaderOnlyPostProcessor}.
  */
 @Internal
 @NullMarked

@@ -7,9 +7,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shares the cron runs with instances of the baseline, for one release. They know a run
- * by its method, expression and zone, and only that of a {@code @Scheduled} method. Not
- * thread-safe.
+ * Exchanges the times of cron runs with instances of the baseline, and is needed for one
+ * release only. Those instances identify a schedule by its method, expression and zone,
+ * and report only {@code @Scheduled} methods. Not thread-safe.
  */
 final class BaselineCronRuns {
 

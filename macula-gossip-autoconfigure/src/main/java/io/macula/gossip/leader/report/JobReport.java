@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 public record JobReport(Set<String> started, Set<String> running, JobInventory inventory, boolean holdingCalls,
 		@Nullable Map<String, Long> dueTimes) {
 
+	/**
+	 * The report of an instance without jobs.
+	 */
 	public static final JobReport EMPTY = new JobReport(Set.of(), Set.of(),
 			new JobInventory(Set.of(), Map.of(), Set.of()), false, Map.of());
 

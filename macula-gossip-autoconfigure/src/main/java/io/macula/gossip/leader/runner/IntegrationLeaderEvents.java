@@ -14,7 +14,7 @@ import org.springframework.integration.leader.event.OnRevokedEvent;
 
 /**
  * Repeats leadership events as Spring Integration's, which start and stop its role-based
- * endpoints. It comes first, because an application's listener may block.
+ * endpoints. Its listeners run first, because an application's listener may block.
  */
 @Internal
 public final class IntegrationLeaderEvents {

@@ -21,9 +21,10 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Finishes the handover of a closing context. Running jobs and revoked listeners get the
- * phase in which Spring waits for the executors, so the two waits overlap, and the
- * lifecycle beans that a job uses still run. Used by the thread that closes the context.
+ * Waits for running {@code @LeaderOnly} methods and revoked listeners while the context
+ * closes, and interrupts those that take too long. It waits in the lifecycle phase in
+ * which Spring waits for the executors, so the two waits overlap, and the lifecycle beans
+ * that a job uses still run. Used by the thread that closes the context.
  */
 @Internal
 public final class LeaderShutdown implements SmartLifecycle, DisposableBean {

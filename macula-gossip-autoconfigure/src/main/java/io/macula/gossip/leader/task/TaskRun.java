@@ -13,10 +13,10 @@ import io.macula.gossip.leader.gate.TaskLedger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a scheduler's task. Its first {@code @LeaderOnly} call decides for all its
- * calls, so the run happens as a whole or not at all. Thread-safe, because an
- * {@code @Async} method or a {@code Mono} can make its call on another thread, and after
- * the task has returned.
+ * One run of a scheduler's task. Its first {@code @LeaderOnly} call decides whether all
+ * its calls proceed or are skipped, so the run happens as a whole or not at all.
+ * Thread-safe, because an {@code @Async} method or a {@code Mono} can make its call on
+ * another thread, and after the task has returned.
  */
 public final class TaskRun {
 
@@ -40,10 +40,16 @@ public final class TaskRun {
 
 	private final Thread thread = Thread.currentThread();
 
-	/** No monitor, because the first call waits for the other candidates. */
+	/**
+	 * Not a monitor, because the first call holds it while it waits for the other
+	 * candidates.
+	 */
 	private final ReentrantLock lock = new ReentrantLock();
 
-	/** What ends when the task returns. */
+	/**
+	 * The actions that end this run's first job, and a shutdown's wait for the run. They
+	 * run when the task returns.
+	 */
 	private final List<Runnable> holds = new ArrayList<>(2);
 
 	private volatile State state = State.NO_CALL;
@@ -52,7 +58,9 @@ public final class TaskRun {
 
 	private @Nullable String firstJob;
 
-	/** When the lead last agreed with the decision. */
+	/**
+	 * When this instance's role, leader or follower, last matched the decision.
+	 */
 	private long agreedAt;
 
 	private volatile boolean called;
@@ -124,14 +132,15 @@ public final class TaskRun {
 	}
 
 	/**
-	 * A call has been made, although it may not be decided until later.
+	 * Note that the task has called a job. An asynchronous call is decided only later.
 	 */
 	public void called() {
 		this.called = true;
 	}
 
 	/**
-	 * Make the part of {@link #begin} that does not wait.
+	 * Do the part of {@link #begin} that does not block: ask the ledger whether this run
+	 * may start.
 	 * @return whether the rest will not wait either
 	 */
 	public boolean propose(String job) {
@@ -156,7 +165,8 @@ public final class TaskRun {
 	/**
 	 * Return whether a call may proceed. If so, {@link JobGate#end} must follow.
 	 * @param mayWait whether this thread may wait for the other candidates
-	 * @param hold lets a stop wait for the task, and returns what ends that
+	 * @param hold makes a shutdown wait for the task, and returns the action that ends
+	 * the wait
 	 */
 	public boolean begin(String job, boolean mayWait, Supplier<Runnable> hold) {
 		this.lock.lock();
@@ -233,7 +243,8 @@ public final class TaskRun {
 	}
 
 	/**
-	 * Return whether each call now decides for itself.
+	 * Return whether the run's decision has expired, so that each call is decided
+	 * separately.
 	 */
 	public boolean hasExpired() {
 		this.lock.lock();

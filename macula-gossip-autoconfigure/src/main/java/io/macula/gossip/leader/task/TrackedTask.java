@@ -31,7 +31,10 @@ public final class TrackedTask {
 
 	private static final Duration MAX_LATE = Duration.ofMinutes(10);
 
-	/** The periodic runs that waited for a late one start within this time after it. */
+	/**
+	 * A periodic run that starts within this time after a late one was queued behind it,
+	 * and is left out.
+	 */
 	private static final Duration BACKLOG = Duration.ofMillis(50);
 
 	private final TrackedTasks tasks;
@@ -56,6 +59,9 @@ public final class TrackedTask {
 
 	private @Nullable Long lateRunEndedAt;
 
+	/**
+	 * The last due time that passed during a late run. Runs up to it are left out.
+	 */
 	private Instant coveredUntil = Instant.MIN;
 
 	private volatile boolean startedHere;
@@ -86,7 +92,7 @@ public final class TrackedTask {
 	}
 
 	/**
-	 * Make the run that the scheduler has started. As in plain Spring, the task has no
+	 * Execute the run that the scheduler has started. As in plain Spring, the task has no
 	 * other run during a late one.
 	 * @return {@code false} if it is left out for that reason
 	 */
@@ -136,7 +142,9 @@ public final class TrackedTask {
 	}
 
 	/**
-	 * No successor starts a due time that another task of this name has started here.
+	 * Return whether a skipped run may start here. It may even without the lead if
+	 * another task of this name has started its due time here, because no successor would
+	 * start it.
 	 */
 	private boolean mayStart(Skipped run) {
 		return this.tasks.mayStart(run.job()) || (run.due() != null && run.due().equals(lastStartHere()));
@@ -148,8 +156,8 @@ public final class TrackedTask {
 	}
 
 	/**
-	 * Return whether it has yet to finish the due time that has last started here under
-	 * its name.
+	 * Return whether this task has yet to finish the latest due time that any task of its
+	 * name has started here.
 	 */
 	boolean isBehindItsName() {
 		Instant due = lastStartHere();
@@ -165,7 +173,7 @@ public final class TrackedTask {
 	}
 
 	/**
-	 * A run makes its first call.
+	 * Ask the ledger whether a run may start, at its first call.
 	 * @return {@code null} if it may not begin
 	 */
 	TaskLedger.@Nullable Start begin(TaskRun run, String job) {
@@ -290,7 +298,8 @@ public final class TrackedTask {
 	}
 
 	/**
-	 * A job is starting as a start-up task, which stands for a skipped run of it too.
+	 * Drop the skipped run of a job that is starting as a start-up task, so that one
+	 * takeover does not run the job twice.
 	 */
 	void coverWith(String job) {
 		Skipped run = owed();

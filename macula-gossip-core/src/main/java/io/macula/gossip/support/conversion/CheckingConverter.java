@@ -3,13 +3,14 @@ package io.macula.gossip.support.conversion;
 import java.lang.reflect.Type;
 
 /**
- * A converter that warns about types whose values would not arrive whole.
+ * A converter that checks for types whose values would not arrive whole.
  */
 public interface CheckingConverter {
 
 	/**
-	 * Check the type of a value that is sent to JVM nodes, unless it has been checked.
-	 * Never throws.
+	 * Check the type of a value that is sent to JVM nodes, and warn once if part of it
+	 * would be lost.
+	 * @throws IllegalArgumentException if none of its fields would be sent
 	 */
 	void check(Type type);
 
