@@ -18,15 +18,20 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when this instance leads, hands over and may start a job. It outlives an
- * {@link Election}, which ends with the node's name. It has no I/O or thread, and is
- * given the time. Not thread-safe, except for its warnings.
+ * This instance as a candidate. In each step it runs the {@link Election} and the checks
+ * for pauses, lost leaders and partitions, and publishes any change of the lead. It also
+ * decides whether a job may start. It outlives an election, which ends when the node's
+ * name changes. It has no I/O or thread, and is given the time. Not thread-safe, except
+ * for its warnings.
  */
 public final class Candidate {
 
 	private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(2);
 
-	/** While there is a leader, only timeouts of several seconds are running. */
+	/**
+	 * The time between steps while there is a leader and nothing changes. Only timeouts
+	 * of several seconds are running then.
+	 */
 	private static final Duration SETTLED_STEP = Duration.ofSeconds(1);
 
 	private final ElectionSettings settings;
@@ -106,7 +111,7 @@ public final class Candidate {
 		return this.election;
 	}
 
-	boolean hasTicket() {
+	public boolean hasTicket() {
 		return this.election != null && this.election.claim().hasTicket();
 	}
 
@@ -180,7 +185,8 @@ public final class Candidate {
 	}
 
 	/**
-	 * Take the leader in place of a step, because this instance is no candidate.
+	 * Record the observed leader in place of a step, because this instance is no
+	 * candidate.
 	 * @param active whether the {@code Leadership} bean is running
 	 */
 	void observe(@Nullable NodeName leader, boolean active, long now) {
@@ -292,6 +298,9 @@ public final class Candidate {
 		}
 	}
 
+	/**
+	 * Ask another leader to confirm that it leads, as in {@link LeaderConfirmations}.
+	 */
 	CompletableFuture<Boolean> awaitOtherLeader(boolean silent, long now) {
 		return this.confirmations.request(this.election, silent ? this.cutOffCheck.latestAnswer() : null, now);
 	}
@@ -379,6 +388,9 @@ public final class Candidate {
 		reportIf(this.jobs.otherMethods().add(method));
 	}
 
+	/**
+	 * Send the claim again if the job state has changed.
+	 */
 	void reportIf(boolean changed) {
 		if (changed && this.election != null) {
 			this.election.renew();
@@ -396,7 +408,7 @@ public final class Candidate {
 	 * @param connecting whether nodes were connecting before the instances were read;
 	 * {@code false} for a candidate that has a ticket
 	 * @param joining whether this node was joining before the instances were read
-	 * @param cluster has the rest
+	 * @param cluster answers all other queries
 	 */
 	record View(NodeName self, Map<NodeName, ?> instances, boolean ready, boolean closing, boolean connecting,
 			boolean joining, ClusterState cluster) {

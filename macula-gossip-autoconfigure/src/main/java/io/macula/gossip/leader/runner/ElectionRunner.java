@@ -114,6 +114,11 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 	}
 
 	@Override
+	public synchronized boolean isQueued() {
+		return this.candidate.hasTicket();
+	}
+
+	@Override
 	public void stepDown(Leadership source) {
 		synchronized (this) {
 			this.loop.stepDown();

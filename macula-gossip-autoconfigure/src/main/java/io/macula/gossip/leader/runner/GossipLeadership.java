@@ -82,6 +82,15 @@ public final class GossipLeadership
 		return this.runner.missedRuns();
 	}
 
+	/**
+	 * Return whether this instance has its place in the queue for the lead. It knows the
+	 * leader earlier, and a leader that yields in between leads again.
+	 * @return whether it leads or could take over
+	 */
+	public boolean isQueued() {
+		return this.runner.isQueued();
+	}
+
 	@Override
 	public JobGate jobGate(Runnable afterStep) {
 		return this.runner.jobGate(this, afterStep);

@@ -21,6 +21,10 @@ interface LeadershipRunner {
 
 	Optional<NodeName> getLeader();
 
+	default boolean isQueued() {
+		return isLeader();
+	}
+
 	void stepDown(Leadership source);
 
 	/**
