@@ -36,7 +36,7 @@ public final class KeySearch {
 	 * The last record class that can be compared with the patterns. Most caches have only
 	 * one, and the check is the same for all its keys.
 	 */
-	private volatile @Nullable Class<?> comparableRecord;
+	private volatile @Nullable Checked comparableRecord;
 
 	private volatile long last;
 
@@ -46,7 +46,6 @@ public final class KeySearch {
 	 */
 	public void add(KeyPattern pattern, long position) {
 		this.wanted.put(normalize(pattern), position);
-		this.comparableRecord = null;
 		this.last = position;
 	}
 
@@ -113,7 +112,10 @@ public final class KeySearch {
 	}
 
 	private Match screen(@Nullable Object key, int depth) {
-		if (depth == 0 && key != null && key.getClass() == this.comparableRecord) {
+		long position = this.last;
+		Checked checked = this.comparableRecord;
+		if (depth == 0 && key != null && checked != null && checked.type() == key.getClass()
+				&& checked.position() == position) {
 			return screenAll(KeyComponents.of(key), depth);
 		}
 		if (KeyPattern.isScalar(key)) {
@@ -131,8 +133,8 @@ public final class KeySearch {
 			}
 			return Match.ASSUMED;
 		}
-		if (key != null && KeyPattern.RECORD.equals(kind)) {
-			this.comparableRecord = key.getClass();
+		if (depth == 0 && key != null && KeyPattern.RECORD.equals(kind)) {
+			this.comparableRecord = new Checked(key.getClass(), position);
 		}
 		return (kind != null) ? screenAll(components, depth) : Match.NONE;
 	}
@@ -171,6 +173,13 @@ public final class KeySearch {
 		 * version of a wanted type, or one with its own {@code equals}.
 		 */
 		ASSUMED
+
+	}
+
+	/**
+	 * A class that was compared with the patterns up to a position.
+	 */
+	private record Checked(Class<?> type, long position) {
 
 	}
 
