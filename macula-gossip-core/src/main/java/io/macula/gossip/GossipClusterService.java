@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.ParameterizedTypeReference;
 
 /**
  * Manages this application's membership of one cluster. Announces the local node by UDP
@@ -231,6 +233,64 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * not sent and its calls fail
 	 */
 	GossipMessenger getMessenger();
+
+	/**
+	 * Call a handler on every trusted instance of an application, with a timeout of 5
+	 * seconds.
+	 * @param <T> the response type
+	 * @param application its {@code spring.application.name}, in any case
+	 * @param process the handler's name
+	 * @param request the request
+	 * @param type the type to convert each response to
+	 * @return the responses and the failures, as for
+	 * {@link #callAll(String, String, Object, ParameterizedTypeReference, Duration)}
+	 */
+	default <T> CompletableFuture<CallResults<T>> callAll(String application, String process, @Nullable Object request,
+			Class<T> type) {
+		return callAll(application, process, request, type, GossipMessenger.DEFAULT_TIMEOUT);
+	}
+
+	/**
+	 * Call a handler on every trusted instance of an application.
+	 * @param <T> the response type
+	 * @param application its {@code spring.application.name}, in any case
+	 * @param process the handler's name
+	 * @param request the request
+	 * @param type the type to convert each response to
+	 * @param timeout the maximum time to wait for all responses
+	 * @return the responses and the failures, as for
+	 * {@link #callAll(String, String, Object, ParameterizedTypeReference, Duration)}
+	 */
+	default <T> CompletableFuture<CallResults<T>> callAll(String application, String process, @Nullable Object request,
+			Class<T> type, Duration timeout) {
+		return callAll(application, process, request, ParameterizedTypeReference.<T>forType(type), timeout);
+	}
+
+	/**
+	 * Call a handler on every {@linkplain #getTrustedNodes() trusted} instance of an
+	 * application, including this one, whether or not it is ready. The calls run side by
+	 * side, and this method does not block. An instance that is already down is not
+	 * called.
+	 * <p>
+	 * While this node is {@linkplain #isJoining() joining}, and is still connecting or
+	 * has found no other instance, it first waits for up to half of the timeout. The
+	 * request is converted only then, so do not change it.
+	 * @param <T> the response type
+	 * @param application its {@code spring.application.name}, in any case
+	 * @param process the handler's name
+	 * @param request the request
+	 * @param type the type to convert each response to
+	 * @param timeout the maximum time to wait for all responses
+	 * @return a future that completes once each instance has responded or failed. It
+	 * fails with a {@link CallException} if this node is not running. Cancelling it ends
+	 * the calls.
+	 * @throws IllegalArgumentException if the request can be sent to no instance; after
+	 * the wait above, the future fails with it instead
+	 */
+	default <T> CompletableFuture<CallResults<T>> callAll(String application, String process, @Nullable Object request,
+			ParameterizedTypeReference<T> type, Duration timeout) {
+		return InstanceCalls.start(this, application, process, request, type, timeout);
+	}
 
 	/**
 	 * Return the current status of the service.

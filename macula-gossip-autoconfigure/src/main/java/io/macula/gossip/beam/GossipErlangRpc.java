@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -137,12 +136,8 @@ public final class GossipErlangRpc implements ErlangRpc {
 		Supplier<Duration> left = () -> timeout.minusNanos(System.nanoTime() - since);
 		BooleanSupplier waited = () -> isTrusted(call.node()) || left.get().isNegative()
 				|| !(progress.isStarting() || (this.nodesListed && this.cluster.isRunning()));
-		return call.step(() -> JoinProgress.when(waited, GossipErlangRpc::schedule))
+		return call.step(() -> JoinProgress.when(waited))
 			.thenComposeAsync((linked) -> sendUnlessLate(call, left.get()), this.delayedCalls);
-	}
-
-	private static void schedule(Runnable task, long nanos) {
-		CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run).execute(task);
 	}
 
 	private CompletableFuture<Term> sendUnlessLate(Call call, Duration left) {

@@ -52,7 +52,7 @@ class NonBlockingQueriesTests {
 			assertThat(node.getNode(other.getNodeName())).isPresent();
 			assertThat(node.getDiscovered()).hasSize(1);
 			assertThat(node.getConnected()).hasSize(1);
-			assertThat(node.explain(other.getNodeName()).get(0)).startsWith("It has been up since");
+			assertThat(node.explain(other.getNodeName()).get(0)).startsWith("It has been connected to this node since");
 			assertThat(new GossipHealthIndicator(node, 1).health().getStatus()).isEqualTo(Status.UP);
 			assertThat(TestGossipClusterService.endpoint(Set.of(node)).gossip().clusters().get("default").members())
 				.hasSize(1);

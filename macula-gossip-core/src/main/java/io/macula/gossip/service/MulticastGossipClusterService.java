@@ -7,10 +7,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
 import io.macula.gossip.AnnouncementResult;
+import io.macula.gossip.CallResults;
 import io.macula.gossip.EventStatistics;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessenger;
@@ -41,6 +43,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -99,6 +103,8 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 
 	private final TrustRequirements requirements;
 
+	private final JoiningCalls joiningCalls;
+
 	MulticastGossipClusterService(GossipSettings settings) {
 		this.settings = settings;
 		this.warnings = new RateLimitedLog(this.logger, System::nanoTime);
@@ -110,6 +116,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 				settings.membership().limits().suspectAfter().plus(settings.membership().limits().probeTimeout()),
 				new MulticastServiceInternals(this.dispatchers, settings, this.local, () -> this.source.get().session(),
 						() -> this.source.get().isOpening(), this.requirements));
+		this.joiningCalls = new JoiningCalls(settings);
 		this.name = new LocalNodeName(settings);
 		this.reporting = new Reporting(this.counters, this.connectTimes, this.logger, this.warnings,
 				(event) -> this.dispatchers.dispatch(event.apply(this.source.get())), this.dispatchers::check);
@@ -205,10 +212,11 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 			}
 			// Let running handlers reply while the links are still open
 			handlers = this.messenger.stopHandlers();
-			ended = RegisteredHandler.awaitIdle(handlers, HANDLING_TIMEOUT);
+			ended = this.local.hasCrashed() || RegisteredHandler.awaitIdle(handlers, HANDLING_TIMEOUT);
 			this.running = null;
 			Teardown.run(stopping::close, this.dispatchers::releaseThreads);
-			this.logger.info("Cluster '%s': this node has left".formatted(getCluster()));
+			this.logger.info("Cluster '%s': this node has %s".formatted(getCluster(),
+					this.local.hasCrashed() ? "crashed for a test" : "left"));
 		}
 		// Handlers that wait for another node are unblocked once the links have closed
 		if (!ended && !RegisteredHandler.awaitIdle(handlers, HANDLING_WITHOUT_LINKS_TIMEOUT)) {
@@ -229,6 +237,15 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 
 	void leaveLate() {
 		this.leavesLate = true;
+	}
+
+	/**
+	 * Stop as a killed process would: without a leave message, and without waiting for
+	 * handlers.
+	 */
+	void crash() {
+		this.local.crash();
+		stop();
 	}
 
 	@Override
@@ -382,6 +399,14 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 	@Override
 	public GossipMessenger getMessenger() {
 		return this.messenger;
+	}
+
+	@Override
+	public <T> CompletableFuture<CallResults<T>> callAll(String application, String process, @Nullable Object request,
+			ParameterizedTypeReference<T> type, Duration timeout) {
+		Assert.hasText(application, "'application' must not be empty");
+		return this.joiningCalls.afterJoining(this, application, timeout,
+				(left) -> GossipClusterService.super.callAll(application, process, request, type, left));
 	}
 
 	@Override

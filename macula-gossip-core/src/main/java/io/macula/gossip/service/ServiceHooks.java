@@ -120,12 +120,28 @@ public final class ServiceHooks {
 	 * which case nothing changes
 	 */
 	public static boolean leaveLate(GossipClusterService service) {
-		Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(service), service);
-		if (target instanceof MulticastGossipClusterService built) {
+		if (targetOf(service) instanceof MulticastGossipClusterService built) {
 			built.leaveLate();
 			return true;
 		}
 		return false;
+	}
+
+	/**
+	 * Close a service's links without a leave message, for a test.
+	 * @param service the service
+	 * @return {@code false} if no builder has built it
+	 */
+	public static boolean crash(GossipClusterService service) {
+		if (targetOf(service) instanceof MulticastGossipClusterService built) {
+			built.crash();
+			return true;
+		}
+		return false;
+	}
+
+	private static Object targetOf(GossipClusterService service) {
+		return Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(service), service);
 	}
 
 }

@@ -72,6 +72,15 @@ public final class JoinProgress {
 	}
 
 	/**
+	 * Wait on the JDK's timer for a condition that the end of joining fulfils.
+	 * @return completes on that timer, so its stages must not block
+	 */
+	public static CompletableFuture<Boolean> when(BooleanSupplier done) {
+		return when(done, (task, nanos) -> CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run)
+			.execute(task));
+	}
+
+	/**
 	 * Wait without blocking for a condition that the end of joining fulfils.
 	 * @param timer runs a task after some nanoseconds
 	 */

@@ -27,6 +27,8 @@ public final class LocalState {
 
 	private volatile Readiness readiness;
 
+	private volatile boolean crashed;
+
 	public LocalState(GossipSettings settings) {
 		this.defaults = settings.callbacks().defaultMetadata();
 		this.filter = settings.callbacks().metadataFilter();
@@ -43,6 +45,17 @@ public final class LocalState {
 
 	public Readiness readiness() {
 		return this.readiness;
+	}
+
+	/**
+	 * Send no leave message from now on, because a test simulates a crash.
+	 */
+	public void crash() {
+		this.crashed = true;
+	}
+
+	public boolean hasCrashed() {
+		return this.crashed;
 	}
 
 	/**

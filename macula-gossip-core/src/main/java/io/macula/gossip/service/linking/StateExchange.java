@@ -148,6 +148,9 @@ final class StateExchange {
 		synchronized (this.sending) {
 			this.leaving = true;
 		}
+		if (this.local.hasCrashed()) {
+			return;
+		}
 		this.acknowledgements.nodes()
 			.forEach((node) -> this.node.sendState(node, ReservedNames.METADATA, Metadata.LEAVING));
 	}

@@ -36,6 +36,8 @@ public final class GossipSession {
 
 	private final SessionState state;
 
+	private final LocalState local;
+
 	private final GossipLoop loop;
 
 	private final Links links;
@@ -63,6 +65,7 @@ public final class GossipSession {
 			LocalState local, Runnable pollNetwork) {
 		long now = settings.transport().nanoTime();
 		CookieChoice cookies = settings.cookies();
+		this.local = local;
 		this.state = SessionState.create(settings, self, reporting, local, now);
 		LinkInputs inputs = new LinkInputs(this, this.state);
 		this.loop = new GossipLoop(settings, (cookies != null) ? now + REGISTRATION_NANOS : now, reporting,
@@ -109,7 +112,7 @@ public final class GossipSession {
 	 * Linked nodes need none, because they see the link close.
 	 */
 	private void sendLeaveDatagram() {
-		if (this.state.settings().membership().mode() == ConnectionMode.HEARTBEAT) {
+		if (this.state.settings().membership().mode() == ConnectionMode.HEARTBEAT && !this.local.hasCrashed()) {
 			this.announcer.leave(this.state.settings().collaborators().clock().millis());
 		}
 	}

@@ -52,6 +52,7 @@ class DocumentedSnippetsTests {
 			import io.macula.gossip.etf.*;
 			import io.macula.gossip.event.*;
 			import io.macula.gossip.leader.*;
+			import io.macula.gossip.sample.SampleApplication;
 			import io.macula.gossip.service.*;
 			import io.macula.gossip.test.*;
 			import io.micrometer.core.instrument.Meter;

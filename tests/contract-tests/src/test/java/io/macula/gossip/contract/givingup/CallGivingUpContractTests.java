@@ -40,6 +40,7 @@ import org.mockito.MockedStatic;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.ParameterizedTypeReference;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mockStatic;
@@ -55,6 +56,8 @@ import static org.mockito.Mockito.mockStatic;
  * with a real one.
  */
 class CallGivingUpContractTests {
+
+	private static final String APPLICATION = "orders";
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -82,8 +85,6 @@ class CallGivingUpContractTests {
 	static void start() {
 		caller = cluster.start(Handlers.class);
 		callee = cluster.start(Handlers.class);
-		// The metrics keep the first String of each handler's name
-		Cluster.service(caller).getMessenger().call(nameOf(callee), "stock", 0, TIMEOUT).join();
 	}
 
 	@AfterAll
@@ -115,6 +116,36 @@ class CallGivingUpContractTests {
 		this.garbage.assertCollected();
 		releaseHandlers();
 		assertThat(call.make(caller, nameOf(callee), TIMEOUT, new Garbage())).succeedsWithin(TIMEOUT).isEqualTo(3);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void callToAllShouldBeSentAndReleased(GivingUp way) {
+		GossipClusterService service = Cluster.service(caller);
+		CompletableFuture<?> call = this.garbage.add(service.callAll(APPLICATION, "stock", 1,
+				this.garbage.add(ParameterizedTypeReference.forType(Integer.class)), way.timeout()));
+		way.begin(call);
+		Awaitility.await().until(call::isDone);
+		call = null;
+		Awaitility.await().until(() -> this.handlers.received.size() == 1);
+		this.garbage.assertCollected();
+		releaseHandlers();
+		assertThat(service.callAll(APPLICATION, "stock", 1, Integer.class).join().responses().values())
+			.containsExactly(3, 3);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "CANCELLED", "TIMED_OUT" })
+	void callToAllThatWaitsForTheInstancesShouldNotBeSent(GivingUp way) {
+		try (Cluster late = Cluster.onLoopback()) {
+			GossipClusterService early = Cluster.service(late.start(Handlers.class, "macula.gossip.interval=30s"));
+			giveUp(way, early.callAll(APPLICATION, "stock", this.garbage.add(Integer.valueOf(1000)), Integer.class,
+					way.timeout()));
+			this.garbage.assertCollected();
+			Handlers handlers = late.start(Handlers.class).getBean(Handlers.class);
+			assertThat(early.callAll(APPLICATION, "stock", 2, Integer.class, TIMEOUT)).succeedsWithin(TIMEOUT);
+			assertThat(handlers.received).containsExactly(2);
+		}
 	}
 
 	@ParameterizedTest
@@ -224,7 +255,7 @@ class CallGivingUpContractTests {
 			if (this == MESSAGE) {
 				return Cluster.service(from)
 					.getMessenger()
-					.call(to, garbage.add(String.valueOf("stock".toCharArray())), 1, Integer.class, timeout);
+					.call(to, "stock", 1, garbage.add(ParameterizedTypeReference.forType(Integer.class)), timeout);
 			}
 			ErlangRpc rpc = from.getBean(ErlangRpc.class);
 			NodeName node = garbage.add(NodeName.of(to.value()));

@@ -19,6 +19,7 @@ import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
+import io.macula.gossip.service.ServiceHooks;
 import io.macula.gossip.testing.Candidates;
 import io.macula.gossip.testing.ThreadShortage;
 import org.awaitility.Awaitility;
@@ -62,6 +63,16 @@ class LeaderShortageContractTests extends AbstractShortageContract {
 		assertCalls(calls(first), "granted", "revoked");
 		assertCalls(calls(second), "granted");
 		assertNothingWaited(output);
+	}
+
+	@Test
+	void followerShouldTakeOverFromACrashedLeader() {
+		ApplicationContext first = start(Consuming.class);
+		ApplicationContext second = limited(() -> start(Consuming.class));
+		Candidates.awaitQueued(second.getBean(Leadership.class));
+		this.shortage.begin();
+		ServiceHooks.crash(Cluster.service(first));
+		assertCalls(calls(second), "granted");
 	}
 
 	@Test
