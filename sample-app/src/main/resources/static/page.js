@@ -30,13 +30,9 @@ async function poll(id, toLines, absent) {
 	setTimeout(poll, 1000, id, toLines, absent);
 }
 
-// Posts once for a double click, and shows a failure for five seconds
+// Shows a failure for five seconds
 async function post(path, body, errorId) {
 	const failure = element(errorId);
-	if (failure.posting) {
-		return false;
-	}
-	failure.posting = true;
 	clearTimeout(failure.timer);
 	failure.textContent = '';
 	try {
@@ -46,8 +42,6 @@ async function post(path, body, errorId) {
 		failure.textContent = `The request failed: ${describe(error)}.`;
 		failure.timer = setTimeout(() => failure.replaceChildren(), 5000);
 		return false;
-	} finally {
-		failure.posting = false;
 	}
 }
 
@@ -69,10 +63,20 @@ poll('job', ({ leader, runs }) => [
 	`This instance has run the job ${runs} ${runs === 1 ? 'time' : 'times'}.`,
 ], 'The leader is turned off. Set macula.gossip.leader.enabled=true to elect one.');
 
+// The field is emptied at once, so that the next note can be typed and a double click sends one
 element('note').addEventListener('submit', async (event) => {
 	event.preventDefault();
-	if (await post('notes', { text: element('note-text').value }, 'note-error')) {
-		element('note').reset();
+	const field = element('note-text');
+	const text = field.value.trim();
+	field.value = '';
+	field.focus();
+	if (text && !await post('notes', { text }, 'note-error')) {
+		field.value = `${text} ${field.value}`.trim();
 	}
 });
-element('evict').addEventListener('click', () => post('price/eviction', {}, 'evict-error'));
+element('evict').addEventListener('click', (event) => {
+	// The second click of a double click has the detail 2
+	if (event.detail < 2) {
+		post('price/eviction', {}, 'evict-error');
+	}
+});

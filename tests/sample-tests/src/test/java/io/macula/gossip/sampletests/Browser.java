@@ -11,6 +11,7 @@ import org.awaitility.Awaitility;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.Rectangle;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -108,6 +109,19 @@ public final class Browser implements AutoCloseable {
 	 */
 	public void press(CharSequence... keys) {
 		this.driver.switchTo().activeElement().sendKeys(keys);
+	}
+
+	public void doubleClick(String selector) {
+		// The pause lets the request of the first click end before the second
+		WebElement target = await(selector);
+		for (int count = 1; count <= 2; count++) {
+			Rectangle box = target.getRect();
+			for (String type : List.of("mousePressed", "mouseReleased")) {
+				this.driver.executeCdpCommand("Input.dispatchMouseEvent", Map.of("type", type, "x",
+						box.x + box.width / 2, "y", box.y + box.height / 2, "button", "left", "clickCount", count));
+			}
+			Awaitility.await().during(Duration.ofMillis(200)).until(() -> true);
+		}
 	}
 
 	/**

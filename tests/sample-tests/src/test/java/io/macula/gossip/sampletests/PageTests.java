@@ -1,5 +1,7 @@
 package io.macula.gossip.sampletests;
 
+import java.util.List;
+
 import io.macula.gossip.testing.Chromium;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
@@ -87,6 +89,50 @@ class PageTests {
 		this.browser.await("#evict").click();
 		awaitText("#evict-error", "not responding");
 		this.browser.awaitTrue("document.querySelector('#evict-error').textContent === ''");
+	}
+
+	@Test
+	void noteShouldBeSentOrStayInTheField() {
+		ConfigurableApplicationContext page = openAndRecordPosts();
+		this.browser.run("window.mayPost = new Promise((resolve) => { window.release = resolve; })");
+		this.browser.await("#note-text").sendKeys("First", Keys.ENTER, "Second", Keys.ENTER, "Unfinished");
+		this.browser.run("window.release()");
+		awaitText("#notes", "First");
+		awaitText("#notes", "Second");
+		assertThat(this.browser.await("#note-text").getDomProperty("value")).isEqualTo("Unfinished");
+		page.close();
+		this.browser.await("#note-text").sendKeys(Keys.ENTER);
+		awaitText("#note-error", "not responding");
+		assertThat(this.browser.await("#note-text").getDomProperty("value")).isEqualTo("Unfinished");
+	}
+
+	@Test
+	void doubleClickShouldSendOneRequestAndShowNoValidationMessage() {
+		openAndRecordPosts();
+		this.browser.run("document.addEventListener('invalid', () => window.posts.push('invalid'), true)");
+		this.browser.await("#note-text").sendKeys("Once");
+		this.browser.doubleClick("#note button");
+		this.browser.doubleClick("#evict");
+		assertThat(this.browser.eval("window.posts")).isEqualTo(List.of("cluster/notes", "cluster/price/eviction"));
+	}
+
+	private ConfigurableApplicationContext openAndRecordPosts() {
+		ConfigurableApplicationContext page = this.nodes.start("page", 0);
+		this.browser.resize(1280, 1200);
+		this.browser.open(LinkedNodes.address(page));
+		awaitText("#calls", "answered");
+		awaitText("#job", "The leader is");
+		this.browser.run("""
+				const original = fetch;
+				window.posts = [];
+				window.fetch = async (path, options) => {
+					if (options.method === 'POST') {
+						window.posts.push(path);
+						await window.mayPost;
+					}
+					return original(path, options);
+				};""");
+		return page;
 	}
 
 	private void awaitText(String selector, String text) {
