@@ -1,21 +1,31 @@
 package io.macula.gossip.contract;
 
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
+import io.macula.gossip.event.ClusterEventsMissedEvent;
+import io.macula.gossip.test.GossipTestCluster;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +86,25 @@ class ServerSentEventsRecipeTests {
 		}
 	}
 
+	@Test
+	void whenEventsWereMissedShouldEndTheStreamSoThatTheBrowserReconnects() throws Exception {
+		try (GossipTestCluster cluster = GossipTestCluster.start(1, Shop.class,
+				"spring.main.web-application-type=servlet")) {
+			URI prices = URI.create("http://127.0.0.1:%s/prices"
+				.formatted(cluster.instances().get(0).getEnvironment().getProperty("local.server.port")));
+			ConfigurableApplicationContext writer = cluster.addInstance();
+			HttpResponse<Stream<String>> stream = HttpClient.newHttpClient()
+				.send(HttpRequest.newBuilder(prices).timeout(Duration.ofSeconds(30)).build(),
+						HttpResponse.BodyHandlers.ofLines());
+			assertThat(stream.headers().firstValue("Content-Type"))
+				.hasValueSatisfying((type) -> assertThat(type).startsWith("text/event-stream"));
+			CompletableFuture<Long> ended = CompletableFuture.supplyAsync(stream.body()::count);
+			cluster.crash(writer);
+			cluster.addInstance();
+			assertThat(ended).succeedsWithin(Duration.ofSeconds(30));
+		}
+	}
+
 	@EnableAutoConfiguration
 	@Import(PriceStreams.class)
 	static class Shop {
@@ -88,11 +117,12 @@ class ServerSentEventsRecipeTests {
 		private final Map<SseEmitter, ExecutorService> streams = new ConcurrentHashMap<>();
 
 		@GetMapping("/prices")
-		SseEmitter open() {
+		SseEmitter open() throws IOException {
 			SseEmitter emitter = new SseEmitter(0L);
 			this.streams.put(emitter, new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(100),
 					(task, queue) -> close(emitter)));
 			emitter.onCompletion(() -> this.streams.remove(emitter));
+			emitter.send(SseEmitter.event().comment("")); // opens the stream
 			return emitter;
 		}
 
@@ -104,7 +134,7 @@ class ServerSentEventsRecipeTests {
 			}));
 		}
 
-		@EventListener(ContextClosedEvent.class)
+		@EventListener({ ClusterEventsMissedEvent.class, ContextClosedEvent.class })
 		void closeAll() {
 			this.streams.keySet().forEach(this::close);
 		}
