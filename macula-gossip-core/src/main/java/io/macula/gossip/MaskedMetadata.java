@@ -66,6 +66,22 @@ public final class MaskedMetadata {
 		return masked;
 	}
 
+	/**
+	 * Explain the values that have been masked.
+	 * @param masked a result of {@link #of}
+	 * @return the reason for each key whose value is masked
+	 */
+	public static Map<String, String> reasons(Map<String, String> masked) {
+		Map<String, String> reasons = new TreeMap<>();
+		masked.forEach((key, value) -> {
+			if (value.equals(MASK)) {
+				reasons.put(key, SECRET_KEY.matcher(key).find() ? "its key suggests a credential"
+						: "it could hold a credential, like any value with @, & or a long random word");
+			}
+		});
+		return reasons;
+	}
+
 	private static boolean isPlain(String value) {
 		return SEPARATOR.splitAsStream(value).allMatch(PLAIN.asMatchPredicate()) && !SECRET_VALUE.matcher(value).find()
 				&& LONG_WORD.matcher(value).results().map(MatchResult::group).noneMatch(RANDOM.asMatchPredicate());

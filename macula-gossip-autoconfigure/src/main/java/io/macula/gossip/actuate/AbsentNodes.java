@@ -3,7 +3,6 @@ package io.macula.gossip.actuate;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -59,28 +58,40 @@ final class AbsentNodes {
 		return Map.of("missingCount", missing.size(), "missing",
 				describe(listed, (each) -> String.join(" ", service.explain(each.node().name()))), "leftCount",
 				left.size(), "left", describe(left, (each) -> "Left at " + each.at() + "."), "refused",
-				refusals(service).map((refusal) -> Map.of("node", refusal.source().getHostAddress(), "why",
-						"Its datagrams are refused, last at %s: %s".formatted(refusal.lastAt(), refusal.explanation())))
+				refusals(service)
+					.map((refusal) -> Map.of("node", refusal.source().getHostAddress(), "why", describe(refusal)))
 					.toList(),
 				"lookBack", LOOK_BACK.toMillis());
 	}
 
 	/**
-	 * Explain the nodes at an address, by which the page lists a refused sender.
+	 * Explain an address, by which the page lists a refused sender.
+	 * @return a line for each current refusal, and then one for each node there
 	 */
 	static List<String> explain(GossipClusterService service, InetAddress address, NodeName unknown) {
-		List<String> sentences = new ArrayList<>();
-		Stream.concat(service.getNodes().stream(), find(service).stream().map(DepartedNode::node))
+		String host = address.getHostAddress();
+		List<String> nodes = Stream
+			.of(service.getTrustedNodes().stream(), service.getNodes().stream(),
+					find(service).stream().map(DepartedNode::node))
+			.flatMap(Function.identity())
 			.filter((node) -> node.address().equals(address))
 			.map(GossipNode::name)
 			.distinct()
+			.sorted()
 			.limit(MAX_LISTED)
-			.forEach((name) -> sentences.add(name + ": " + String.join(" ", service.explain(name))));
-		if (sentences.isEmpty()
-				|| service.getStatus().refusals().stream().anyMatch((refusal) -> refusal.source().equals(address))) {
-			sentences.addAll(service.explain(unknown));
+			.map((name) -> name + ": " + String.join(" ", service.explain(name)))
+			.toList();
+		if (nodes.isEmpty()) {
+			return List.of(host + ": " + String.join(" ", service.explain(unknown)));
 		}
-		return sentences;
+		return Stream
+			.concat(refusals(service).filter((refusal) -> refusal.source().equals(address))
+				.map((refusal) -> host + ": " + describe(refusal)), nodes.stream())
+			.toList();
+	}
+
+	private static String describe(GossipRefusal refusal) {
+		return "Its datagrams are refused, last at %s: %s".formatted(refusal.lastAt(), refusal.explanation());
 	}
 
 	private static Collection<DepartedNode> find(GossipClusterService service) {
@@ -96,7 +107,7 @@ final class AbsentNodes {
 				absent.remove(node.name());
 			}
 			else {
-				absent.putIfAbsent(node.name(), new DepartedNode(node, node.lastHeardAt()));
+				absent.putIfAbsent(node.name(), new DepartedNode(node, node.lastHeardAt(), 0));
 			}
 		}
 		return absent.values();
@@ -111,8 +122,8 @@ final class AbsentNodes {
 			.limit(MAX_LISTED)
 			.map((each) -> Map.<String, Object>of("node", each.node().name().value(), "application",
 					Objects.toString(each.node().application(), ""), "metadata",
-					this.masked.computeIfAbsent(each.node(), (node) -> MaskedMetadata.of(node.metadata())), "why",
-					why.apply(each)))
+					this.masked.computeIfAbsent(each.node(), (node) -> MaskedMetadata.of(node.metadata())),
+					"omittedEntries", each.omittedEntries(), "why", why.apply(each)))
 			.toList();
 	}
 

@@ -9,6 +9,7 @@ import io.macula.gossip.GossipNode;
  *
  * @param node its last state; of large metadata, only the pod and the shortest entries
  * @param at when it went down
+ * @param omittedEntries how many entries of its metadata were not kept
  */
-public record DepartedNode(GossipNode node, Instant at) {
+public record DepartedNode(GossipNode node, Instant at, int omittedEntries) {
 }

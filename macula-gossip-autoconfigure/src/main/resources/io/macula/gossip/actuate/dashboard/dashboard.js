@@ -4,6 +4,8 @@ const REFRESH_MILLIS = 2000;
 
 const TIMEOUT_MILLIS = 5000;
 
+const MASK = '******';
+
 const byId = (id) => document.getElementById(id);
 
 // Rows are kept between refreshes, so that focus, selection and open details survive
@@ -61,13 +63,28 @@ function withAges(text, now) {
 }
 
 /**
- * Each word of the filter must be in the texts or, as key=value, in the entries.
+ * Split the filter into words. A quoted text is one, and so is a negation such as "not ready".
  */
-function matches(texts, entries) {
+function terms() {
+	return (byId('filter').value.toLowerCase().match(/\bnot\s+\S+|(?:"[^"]*"?|[^\s"])+/g) ?? [])
+		.map((term) => term.replaceAll('"', '').replace(/^not\s+/, 'not '));
+}
+
+/**
+ * Each term must be in the texts or the state. One of the form key=value must equal an entry, and key= needs only the key.
+ */
+function matches(texts, entries, state = '') {
 	const text = texts.join(' ').toLowerCase();
-	const pairs = entries.map(([key, value]) => `${key}=${value}`).join(' ').toLowerCase();
-	return byId('filter').value.toLowerCase().split(/\s+/)
-		.every((word) => text.includes(word) || word.includes('=') && pairs.includes(word));
+	const hasEntry = (term) => entries.some(([key, value]) => [`${key}=`, `${key}=${value}`].some((pair) => pair.toLowerCase() === term));
+	const hasState = (term) => state.startsWith('not ') ? state.startsWith(term) : state.includes(term);
+	return terms().every((term) => term.includes('=') ? hasEntry(term) : text.includes(term) || hasState(term));
+}
+
+/**
+ * Return a value for a column, which has no room for the reason that the details give.
+ */
+function unlessMasked(value = '') {
+	return value === MASK ? 'masked' : value;
 }
 
 function createRow(node) {
@@ -85,21 +102,22 @@ function updateRow(row, instance, self) {
 	const [application, node, state, version, starter, zone, leader, uptime, link] = row.cells;
 	row.dataset.state = instance.state;
 	row.classList.toggle('self', instance.node === self);
-	row.hidden = !matches([instance.application, instance.node, instance.state, instance.version, instance.address,
+	row.hidden = !matches([instance.application, instance.node, instance.version, instance.address,
 		instance.link, instance.leader ? 'leader' : '', ...Object.values(instance.metadata ?? {})],
-		[['starter', instance.starter ?? ''], ...Object.entries(instance.metadata ?? {})]);
+		[['starter', instance.starter ?? ''], ...Object.entries(instance.metadata ?? {})], instance.state);
 	setText(application, instance.application || '(no name)');
-	setText(node.querySelector('.pod'), instance.metadata?.pod ? `pod ${instance.metadata.pod}` : '');
+	setText(node.querySelector('.pod'), instance.metadata?.pod ? `pod ${unlessMasked(instance.metadata.pod)}` : '');
 	setText(state, instance.state);
-	setText(version, instance.version ?? '');
+	setText(version, unlessMasked(instance.version));
 	setText(starter, instance.starter ?? '');
-	setText(zone, instance.metadata?.zone ?? '');
+	setText(zone, unlessMasked(instance.metadata?.zone));
 	setText(leader, instance.leader ? '★ leader' : '');
 	setText(link, instance.link ?? '');
 	// Other nodes report no uptime, so the age of the link is a lower bound
 	setText(uptime, (instance.uptimeKnown ? '' : '≥ ') + duration(instance.uptime ?? 0));
 	show(node.querySelector('dl'), [['address', instance.address], ...Object.entries(instance.metadata ?? {})],
-		([key, value]) => [element('dt', key), element('dd', value)]);
+		([key, value]) => [element('dt', key), value === MASK && instance.masked?.[key]
+			? Object.assign(element('dd', `Masked, because ${instance.masked[key]}.`), { className: 'quiet' }) : element('dd', value)]);
 }
 
 function renderInstances(cluster) {
@@ -132,15 +150,20 @@ function renderInstances(cluster) {
  * List the nodes that match the filter, and return a sentence on the others.
  */
 function showAbsent(target, nodes, now) {
-	const shown = nodes
-		.filter(({ node, application, metadata = {}, why }) => matches([node, application, why, ...Object.values(metadata)], Object.entries(metadata)))
-		.map(({ node, metadata, why }) => ({ node, pod: metadata?.pod, why: withAges(why, now) }));
+	const isShown = ({ node, application, metadata = {}, why }) => matches([node, application, why, ...Object.values(metadata)], Object.entries(metadata));
+	const hidden = nodes.filter((each) => !isShown(each));
+	const shown = nodes.filter(isShown).map(({ node, metadata, why, omittedEntries }) => ({
+		node,
+		pod: unlessMasked(metadata?.pod),
+		why: withAges(why, now) + (omittedEntries > 0 ? ` Its metadata was large, and ${count(Number(omittedEntries), 'value')} of it ${omittedEntries > 1 ? 'were' : 'was'} not kept.` : ''),
+	}));
 	show(target, shown, ({ node, pod, why }) => {
 		const item = element('li', element('b', node), pod ? ` (pod ${pod}) ` : ' ', why);
 		item.dataset.node = node;
 		return item;
 	});
-	return shown.length < nodes.length ? `The filter hides ${nodes.length - shown.length}. ` : '';
+	const partial = hidden.filter((each) => each.omittedEntries > 0).length;
+	return hidden.length ? `The filter hides ${hidden.length}${partial ? `, of which ${partial} had more metadata than was kept` : ''}. ` : '';
 }
 
 /**
@@ -193,20 +216,28 @@ function setStatus(state, text) {
 }
 
 function describeFailure(error) {
-	return error.denied ? 'Access was denied. Reload the page to sign in.' : 'This node is not responding.';
+	return error.denied ? 'Access was denied. Reload the page to sign in.' : 'The node that serves this page is not responding.';
 }
 
+function showWhy(lines) {
+	show(byId('why'), lines, (line) => element('p', line));
+}
+
+/**
+ * The answer for an address has a line for each node. That for a name has sentences about that node.
+ */
 async function explain() {
 	const question = asked;
 	if (question) {
 		const path = [byId('cluster').value, question.node].map(encodeURIComponent).join('/');
 		// The application's Jackson settings may write numbers as strings
-		const answer = await request(path).then(
-			(sentences) => withAges(sentences.join(' '), Number(clusters[0].now) + Date.now() - receivedAt),
-			(error) => [400, 404].includes(error.status) ? 'Enter a node name of the form name@host, or an IP address.'
-				: describeFailure(error));
+		const now = () => Number(clusters[0].now) + Date.now() - receivedAt;
+		const lines = await request(path).then(
+			(answer) => (question.node.includes('@') ? [`${question.node}: ${answer.join(' ')}`] : answer).map((line) => withAges(line, now())),
+			(error) => [[400, 404].includes(error.status) ? 'Enter a node name of the form name@host, or an IP address.'
+				: describeFailure(error)]);
 		if (question === asked) {
-			setText(byId('why'), `${question.node}: ${answer}`);
+			showWhy(lines);
 		}
 	}
 }
@@ -224,7 +255,7 @@ async function refresh() {
 			const age = receivedAt ? ` The data is ${duration(Date.now() - receivedAt)} old.` : '';
 			setStatus('away', describeFailure(error) + age + (error.denied ? '' : ' Retrying …'));
 			if (asked) {
-				setText(byId('why'), `${asked.node}: ${describeFailure(error)}`);
+				showWhy([describeFailure(error)]);
 			}
 		}
 	}
@@ -234,7 +265,7 @@ async function refresh() {
 byId('filter').addEventListener('input', render);
 byId('cluster').addEventListener('change', () => {
 	asked = undefined;
-	setText(byId('why'), '');
+	showWhy([]);
 	render();
 });
 byId('ask').addEventListener('submit', async (event) => {
@@ -242,6 +273,6 @@ byId('ask').addEventListener('submit', async (event) => {
 	asked = { node: byId('ask-name').value.trim() };
 	await explain();
 	// A screen reader gets the answer once, and not each change of its ages
-	setText(byId('why-announced'), byId('why').textContent);
+	setText(byId('why-announced'), byId('why').innerText);
 });
 refresh();

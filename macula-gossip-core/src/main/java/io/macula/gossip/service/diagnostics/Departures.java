@@ -2,6 +2,7 @@ package io.macula.gossip.service.diagnostics;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.GossipNode;
+import io.macula.gossip.GossipRefusal;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
@@ -85,8 +88,9 @@ public final class Departures {
 		String cause = graceful ? LEFT : String.valueOf(member.downCause());
 		boolean visitor = this.visitors.remove(member.name()) && member.source() == null
 				&& member.published().equals(PublishedMetadata.NONE);
-		this.departures.put(member.name(),
-				new Entry(withoutLargeMetadata(node), reason, graceful, visitor, cause, now, false));
+		GossipNode kept = withoutLargeMetadata(node);
+		this.departures.put(member.name(), new Entry(kept, node.metadata().size() - kept.metadata().size(), reason,
+				graceful, visitor, cause, now, false));
 		if (this.departures.size() > MAX_REMEMBERED) {
 			this.departures.remove(this.departures.keySet().iterator().next());
 		}
@@ -106,7 +110,8 @@ public final class Departures {
 		return this.departures.values()
 			.stream()
 			.filter((departure) -> !departure.returned())
-			.map((departure) -> new DepartedNode(departure.node(), this.wallClock.toInstant(departure.at())))
+			.map((departure) -> new DepartedNode(departure.node(), this.wallClock.toInstant(departure.at()),
+					departure.omittedEntries()))
 			.toList();
 	}
 
@@ -163,19 +168,34 @@ public final class Departures {
 	}
 
 	/**
-	 * Explain why a node went down, or return {@code null} if it has announced itself
-	 * since.
+	 * Explain why a node went down, or return nothing if it has announced itself since.
+	 * Refusals from its address come first, because it may have restarted with a wrong
+	 * setting.
 	 * @param node the node
 	 * @param member its entry in the table, if it still has one
+	 * @param refusals the current ones
 	 */
-	public @Nullable String explain(NodeName node, @Nullable Member member) {
+	public List<String> explain(NodeName node, @Nullable Member member, List<GossipRefusal> refusals) {
 		Entry departure = find(node, member);
 		if (departure == null) {
-			return null;
+			return List.of();
 		}
 		Instant at = this.wallClock.toInstant(departure.at());
+		List<String> sentences = new ArrayList<>();
+		for (GossipRefusal refusal : refusals) {
+			if (refusal.reason() != AnnouncementResult.CONFLICT && refusal.source().equals(departure.node().address())
+					&& refusal.lastAt().isAfter(at)) {
+				sentences.add(Explanation.describe(refusal));
+			}
+		}
+		sentences.add(describe(departure, at, sentences.isEmpty() ? "has not announced itself since"
+				: "no announcement of it has been accepted since"));
+		return sentences;
+	}
+
+	private static String describe(Entry departure, Instant at, String since) {
 		if (departure.graceful()) {
-			return "It was stopped normally at %s, and has not announced itself since.".formatted(at);
+			return "It was stopped normally at %s, and %s.".formatted(at, since);
 		}
 		if (departure.visitor()) {
 			return "It is a hidden Erlang node that never announced itself, such as a remote shell. Its link ended at %s."
@@ -184,8 +204,7 @@ public final class Departures {
 		String causes = (departure.reason() == NodeDownReason.LINK_CLOSED)
 				? "1) its process crashed or was killed; 2) it is a BEAM node, which stops without a leave message"
 				: "1) its host or the network failed; 2) its process is paused, crashed or overloaded: see macula.gossip.failure-detection";
-		return "It went down at %s (%s), and has not announced itself since. Likely causes: %s.".formatted(at,
-				departure.cause(), causes);
+		return "It went down at %s (%s), and %s. Likely causes: %s.".formatted(at, departure.cause(), since, causes);
 	}
 
 	private synchronized @Nullable Entry find(NodeName node, @Nullable Member member) {
@@ -195,11 +214,12 @@ public final class Departures {
 		return back ? null : departure;
 	}
 
-	private record Entry(GossipNode node, NodeDownReason reason, boolean graceful, boolean visitor, String cause,
-			long at, boolean returned) {
+	private record Entry(GossipNode node, int omittedEntries, NodeDownReason reason, boolean graceful, boolean visitor,
+			String cause, long at, boolean returned) {
 
 		Entry asReturned() {
-			return new Entry(this.node, this.reason, this.graceful, this.visitor, this.cause, this.at, true);
+			return new Entry(this.node, this.omittedEntries, this.reason, this.graceful, this.visitor, this.cause,
+					this.at, true);
 		}
 
 	}

@@ -62,6 +62,11 @@ public final class Explanation {
 			.formatted(remoteInterval.toMillis(), own.toMillis());
 	}
 
+	public static String describe(GossipRefusal refusal) {
+		return "Datagrams from %s were refused %d times, last at %s: %s".formatted(refusal.source().getHostAddress(),
+				refusal.count(), refusal.lastAt(), refusal.explanation());
+	}
+
 	private void explain(@Nullable NodeName self, @Nullable GossipNode node) {
 		if (!this.status.running()) {
 			add("The service is not running on this node.");
@@ -81,12 +86,12 @@ public final class Explanation {
 
 	private void explain(GossipNode node) {
 		if (node.state() == NodeState.CONNECTED) {
-			add("It has been up since %s. Its last announcement arrived at %s from %s.", node.connectedAt(),
-					node.lastHeardAt(), node.address().getHostAddress());
+			add("It has been connected to this node since %s. Its last announcement arrived at %s from %s.",
+					node.connectedAt(), node.lastHeardAt(), node.address().getHostAddress());
 		}
 		else if (node.state() == NodeState.SUSPECTED) {
-			add("It has been up since %s, but has been silent since %s and is being probed.", node.connectedAt(),
-					node.lastHeardAt());
+			add("It has been connected to this node since %s, but has been silent since %s and is being probed.",
+					node.connectedAt(), node.lastHeardAt());
 		}
 		else {
 			String error = node.lastError();
@@ -144,8 +149,7 @@ public final class Explanation {
 		for (GossipRefusal refusal : this.status.refusals()) {
 			if (refusal.reason() != AnnouncementResult.CONFLICT && this.current.test(refusal)
 					&& (host == null || host.equals(refusal.source()))) {
-				add("Datagrams from %s were refused %d times, last at %s: %s", refusal.source().getHostAddress(),
-						refusal.count(), refusal.lastAt(), refusal.explanation());
+				this.sentences.add(describe(refusal));
 				refused = true;
 			}
 		}

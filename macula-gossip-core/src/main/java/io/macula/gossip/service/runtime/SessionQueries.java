@@ -95,9 +95,10 @@ public final class SessionQueries {
 				.of("This node is standalone, so it links with no other. Remove macula.gossip.standalone to join a cluster.");
 		}
 		Member member = this.loop.view().member(name);
-		String departure = this.state.departures().explain(name, member);
-		if (departure != null) {
-			return Stream.concat(Stream.of(departure), status.problems().stream()).toList();
+		List<String> departure = this.state.departures()
+			.explain(name, member, status.refusals().stream().filter(this::isCurrent).toList());
+		if (!departure.isEmpty()) {
+			return Stream.concat(departure.stream(), status.problems().stream()).toList();
 		}
 		List<String> sentences = new ArrayList<>(Explanation.of(name, self, (member != null) ? current(member) : null,
 				status, this::isCurrent, this.peers.isInPod()));

@@ -78,7 +78,7 @@ class DashboardTests {
 			assertThat(this.browser.text(row("page@127.0.0.1"))).contains("not ready").doesNotContain("leader");
 			assertThat(this.browser.text(row(name) + " [data-label=Starter]")).matches("\\d+\\.\\d+\\.\\d+.*");
 			this.browser.await("#ask-name").sendKeys(name, Keys.ENTER);
-			awaitText("#why", "It has been up");
+			awaitText("#why", "It has been connected");
 			victim.kill();
 			awaitText("#why", "It went down");
 			this.browser.await("#ask-name").clear();
@@ -93,7 +93,8 @@ class DashboardTests {
 		page.close();
 		awaitText("#status[data-state=away]", " s old");
 		this.browser.await("#ask-name").sendKeys(Keys.ENTER);
-		awaitText("#why", "not responding");
+		awaitText("#why", "The node that serves this page is not responding");
+		assertThat(this.browser.text("#why")).doesNotContain("nobody");
 	}
 
 	@Test
@@ -102,11 +103,11 @@ class DashboardTests {
 		ConfigurableApplicationContext wrong = this.nodes.start("wrong", 0, "--macula.gossip.secret=wrong");
 		awaitText("#missing", "s ago: the announcement was signed with a different secret");
 		this.browser.await("#ask-name").sendKeys("127.0.0.1", Keys.ENTER);
-		awaitText("#why", "were refused");
+		awaitText("#why", "127.0.0.1: Its datagrams are refused");
 		wrong.close();
 		Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
 			assertThat(this.browser.text("#missing-summary")).isEqualTo("No node is missing.");
-			assertThat(this.browser.text("#why")).contains("not running").doesNotContain("were refused");
+			assertThat(this.browser.text("#why")).isEqualTo("page@127.0.0.1: It is this node itself.");
 		});
 	}
 
@@ -146,14 +147,56 @@ class DashboardTests {
 		this.nodes.start("other", 0, "--macula.gossip.metadata.track=canary");
 		this.browser.await(row("other@127.0.0.1") + "[data-state=ready]");
 		String starter = this.browser.text(row("page@127.0.0.1") + " [data-label=Starter]");
-		Map.of("canary", "other", "canary=false", "page", starter, "", "starter=" + starter + " page", "page")
-			.forEach((filter, shown) -> {
-				this.browser.await("#filter").sendKeys(Keys.chord(Keys.CONTROL, "a"), filter);
-				assertThat(this.browser.eval("[...document.querySelectorAll('#instances tr:not([hidden])')]"
-						+ ".map((each) => each.dataset.node.split('@')[0]).join()"))
-					.as(filter)
-					.isEqualTo(shown);
-			});
+		assertFilters(
+				Map.of("canary", "other", "canary=false", "page", starter, "", "starter=" + starter + " page", "page"));
+	}
+
+	@Test
+	void filterShouldMatchAPairAndAStateExactly() {
+		open(this.nodes.start("page", 0, "--macula.gossip.metadata.zone=b"));
+		this.nodes.start("b2", 0, "--macula.gossip.metadata.zone=b2", "--macula.gossip.metadata.team=Web Shop");
+		AvailabilityChangeEvent.publish(this.nodes.start("berlin", 0, "--macula.gossip.metadata.timezone=berlin"),
+				ReadinessState.REFUSING_TRAFFIC);
+		this.browser.await(row("b2@127.0.0.1") + "[data-state=ready]");
+		this.browser.await(row("berlin@127.0.0.1") + "[data-state='not ready']");
+		assertFilters(Map.of("zone=b", "page", "ZONE=B2", "b2", "zone=", "b2,page", "team=web", "", "team=\"web shop\"",
+				"b2", "ready", "b2,page", "not ready", "berlin", "sample not  rea", "berlin"));
+	}
+
+	private void assertFilters(Map<String, String> shownByFilter) {
+		shownByFilter.forEach((filter, shown) -> {
+			this.browser.await("#filter").sendKeys(Keys.chord(Keys.CONTROL, "a"), filter);
+			assertThat(this.browser.eval("[...document.querySelectorAll('#instances tr:not([hidden])')]"
+					+ ".map((each) => each.dataset.node.split('@')[0]).join()"))
+				.as(filter)
+				.isEqualTo(shown);
+		});
+	}
+
+	@Test
+	void addressShouldBeExplainedWithALineForEachNode() {
+		open(this.nodes.start("page", 0));
+		this.nodes.start("up", 0);
+		ConfigurableApplicationContext stopped = this.nodes.start("stopped", 0);
+		this.browser.await(row("stopped@127.0.0.1"));
+		stopped.close();
+		this.browser.await("#ask-name").sendKeys("127.0.0.1", Keys.ENTER);
+		awaitText("#why", "stopped normally");
+		assertThat(this.browser.text("#why").lines()).satisfiesExactly(
+				(line) -> assertThat(line).isEqualTo("page@127.0.0.1: It is this node itself."),
+				(line) -> assertThat(line).startsWith("stopped@127.0.0.1: It was stopped normally"),
+				(line) -> assertThat(line).matches("up@127.0.0.1: It has been connected to this node for \\d+ s\\..*"));
+	}
+
+	@Test
+	void maskedValueShouldBeShownWithTheReason() {
+		open(this.nodes.start("page", 0, "--macula.gossip.metadata.contact=ops@example.com",
+				"--macula.gossip.metadata.zone=R&D", "--macula.gossip.metadata.token=sesame"));
+		this.browser.await("summary").click();
+		assertThat(this.browser.text("dl")).containsPattern("contact\\s+Masked, because it could hold a credential")
+			.containsPattern("token\\s+Masked, because its key suggests a credential");
+		assertThat(this.browser.text("[data-label=Zone]")).isEqualTo("masked");
+		assertThat(this.browser.text("main")).doesNotContain("example.com", "R&D", "sesame", "******");
 	}
 
 	@Test
@@ -261,8 +304,11 @@ class DashboardTests {
 		awaitText(row(name) + " .pod", "pod orders-6ccb64956-jmggd");
 		pod.close();
 		awaitText("#left", name);
-		assertThat(this.browser.text("#left")).containsPattern("\\(pod orders-6ccb64956-jmggd\\) Left \\d+ s ago\\.");
+		assertThat(this.browser.text("#left")).containsPattern("\\(pod orders-6ccb64956-jmggd\\) Left \\d+ s ago\\.")
+			.contains("1 value of it was not kept");
 		assertThat(this.browser.text("#missing-summary")).isEqualTo("No node is missing.");
+		this.browser.await("#filter").sendKeys("zone=b");
+		awaitText("#left-summary", "The filter hides 1, of which 1 had more metadata than was kept");
 		assertThat(this.browser.errors()).isEmpty();
 	}
 
@@ -340,8 +386,8 @@ class DashboardTests {
 		this.nodes.start("other", 0);
 		this.browser.await(row("other@127.0.0.1"));
 		this.browser.await("#ask-name").sendKeys("other@127.0.0.1", Keys.ENTER);
-		awaitText("#why", "It has been up");
-		assertThat(this.browser.text("#why")).containsPattern("up for \\d+ s\\.");
+		awaitText("#why", "It has been connected");
+		assertThat(this.browser.text("#why")).containsPattern("connected to this node for \\d+ s\\.");
 	}
 
 	@Test

@@ -56,7 +56,7 @@ class MultiProcessTests {
 
 		assertThat(this.processes.get(0).explain("n5@127.0.0.1")).singleElement()
 			.asString()
-			.startsWith("It has been up since ");
+			.startsWith("It has been connected to this node since ");
 
 		SampleProcess killed = this.processes.remove(4);
 		long killedAt = System.nanoTime();

@@ -3,8 +3,11 @@ package io.macula.gossip.contract.firstcluster;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.actuate.GossipDashboardEndpoint;
 import io.macula.gossip.actuate.GossipEndpoint;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipEndpointAutoConfiguration;
@@ -44,6 +47,10 @@ public final class HostApplication {
 			case "reasons" -> endpoint().members() + " " + endpoint().refused() + " " + endpoint().problems() + " "
 					+ endpoint().peers();
 			case "explain-self" -> Cluster.service(context).explain(Cluster.service(context).getNodeName());
+			case "explain" -> dashboard().explain("default", command[1]);
+			case "refused" ->
+				((Map<?, ?>) ((List<?>) ((Map<?, ?>) dashboard().resource("data").getBody()).get("clusters")).get(0))
+					.get("refused");
 			default -> throw new IllegalArgumentException(command[0]);
 		};
 	}
@@ -61,6 +68,11 @@ public final class HostApplication {
 
 	private static GossipEndpoint.ClusterDescriptor endpoint() {
 		return context.getBean(GossipEndpoint.class).cluster("default");
+	}
+
+	private static GossipDashboardEndpoint dashboard() {
+		return new GossipDashboardEndpoint(List.of(Cluster.service(context)), (service) -> null, (service) -> List.of(),
+				"dashboard");
 	}
 
 }
