@@ -5,12 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -42,13 +40,13 @@ class ApplicationImportsTests {
 
 	private static final Pattern TYPE = Pattern.compile("\\b[A-Z]\\w+");
 
-	private static final Map<String, String> PUBLIC_TYPES = new ClassFileImporter()
+	private static final List<JavaClass> PUBLIC_TYPES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())
 		.withImportOption((location) -> !location.contains("/gossip/testing/"))
 		.importPackages("io.macula.gossip")
 		.stream()
 		.filter((type) -> type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC))
-		.collect(Collectors.toMap(JavaClass::getSimpleName, JavaClass::getPackageName));
+		.toList();
 
 	@Test
 	void sampleShouldImportOnlyPublicApi() throws IOException {
@@ -69,19 +67,20 @@ class ApplicationImportsTests {
 				used.addAll(matches(TYPE, snippet, 0));
 			}
 		}
-		used.retainAll(PUBLIC_TYPES.keySet());
 		assertThat(used).contains("GossipClusterBuilder", "GossipMessenger", "NodeUpEvent", "AtomTerm");
-		assertThat(used).allSatisfy((type) -> assertThat(PUBLIC_TYPES.get(type))
-			.as("%s is used in the docs, so it must be public API", type)
-			.isIn(PACKAGES));
+		assertThat(PUBLIC_TYPES).filteredOn((type) -> used.contains(type.getSimpleName()))
+			.isNotEmpty()
+			.allSatisfy((type) -> assertThat(type.getPackageName())
+				.as("%s is used in the docs, so it must be public API", type.getName())
+				.isIn(PACKAGES));
 	}
 
 	@Test
 	void packagesOutsideThePublicApiShouldBeMarkedInternal() {
 		assertThat(PUBLIC_TYPES).hasSizeGreaterThan(50);
-		PUBLIC_TYPES.forEach((type, name) -> assertThat(isInternal(name))
-			.as("%s.%s is either public API or in an @Internal package, but not both", name, type)
-			.isEqualTo(!PACKAGES.contains(name)));
+		PUBLIC_TYPES.forEach((type) -> assertThat(isInternal(type.getPackageName()))
+			.as("%s is either public API or in an @Internal package, but not both", type.getName())
+			.isEqualTo(!PACKAGES.contains(type.getPackageName())));
 	}
 
 	private static boolean isInternal(String packageName) {

@@ -125,7 +125,7 @@ final class Subscription {
 		try {
 			argument = convert(topic, envelope);
 		}
-		catch (RuntimeException | StackOverflowError ex) {
+		catch (RuntimeException | StackOverflowError | LinkageError ex) {
 			this.statistics.discarded(Statistics.Result.UNREADABLE, this.pattern + " " + envelope.event(),
 					"Ignoring Phoenix broadcasts on '%s' that cannot be converted to %s: %s"
 						.formatted(LogText.sanitize(topic), this.parameter, LogText.sanitize(LogText.messageOf(ex))));
@@ -134,7 +134,7 @@ final class Subscription {
 		try {
 			this.listener.accept(argument);
 		}
-		catch (RuntimeException | Error ex) {
+		catch (Throwable ex) {
 			long now = System.nanoTime();
 			if (this.failures.allows(now)) {
 				logger.error("The listener of '%s' failed%s".formatted(this.pattern, this.failures.acquire(now)),

@@ -13,6 +13,7 @@ import io.macula.gossip.NodeReadinessEvent;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.support.ServiceInternals;
 
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
@@ -31,7 +32,7 @@ import org.springframework.core.ResolvableTypeProvider;
  * publishes it, then a {@link HeartbeatEvent} with a new value whenever the instances
  * change.
  */
-public class DiscoveryEventPublisher implements SmartApplicationListener {
+public class DiscoveryEventPublisher implements SmartApplicationListener, DisposableBean {
 
 	private final ApplicationContext context;
 
@@ -83,8 +84,7 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 
 	private void update(ApplicationEvent event) {
 		if (event instanceof ContextClosedEvent closing && closing.getApplicationContext() == this.context) {
-			this.closed = true;
-			this.repeater.close();
+			destroy();
 		}
 		if (this.closed || this.cluster.isReady()) {
 			this.catalog.started();
@@ -107,6 +107,15 @@ public class DiscoveryEventPublisher implements SmartApplicationListener {
 		if ((registers || changed) && GatewayRoutes.mayDependOnInstances(this.context)) {
 			this.repeater.restart(this::publishHeartbeat);
 		}
+	}
+
+	/**
+	 * The context's closing event does not arrive if an earlier listener throws.
+	 */
+	@Override
+	public void destroy() {
+		this.closed = true;
+		this.repeater.close();
 	}
 
 	/**

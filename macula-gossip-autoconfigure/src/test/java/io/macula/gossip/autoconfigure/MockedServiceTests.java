@@ -2,10 +2,12 @@ package io.macula.gossip.autoconfigure;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.GossipEndpoint;
+import io.macula.gossip.autoconfigure.cache.GossipCacheAutoConfiguration;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.mockito.Answers;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -21,6 +23,8 @@ import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.after;
+import static org.mockito.Mockito.clearInvocations;
 import static org.mockito.Mockito.never;
 
 /**
@@ -42,6 +46,23 @@ class MockedServiceTests {
 		void contextShouldNotStartTheMockedService() {
 			assertThat(this.context.getBean(GossipClusterService.class)).isSameAs(this.service);
 			then(this.service).should(never()).start();
+		}
+
+	}
+
+	@Nested
+	@SpringBootTest(classes = Application.class, webEnvironment = WebEnvironment.NONE,
+			properties = "macula.gossip.cache.names=prices")
+	@ImportAutoConfiguration(GossipCacheAutoConfiguration.class)
+	class WithDeepStubsAndCaches {
+
+		@MockitoBean(answers = Answers.RETURNS_DEEP_STUBS)
+		private GossipClusterService service;
+
+		@Test
+		void timerShouldNotCallTheMock() {
+			clearInvocations(this.service);
+			then(this.service).should(after(1500).never()).isRunning();
 		}
 
 	}

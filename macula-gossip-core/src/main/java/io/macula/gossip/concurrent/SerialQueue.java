@@ -86,7 +86,7 @@ public final class SerialQueue<T> {
 			try {
 				this.consumer.accept(item);
 			}
-			catch (RuntimeException | Error ex) {
+			catch (Throwable ex) {
 				ThreadFaults.recordIfError(ex);
 				OwnedThreads.log(Thread.currentThread().getName(), ex);
 			}
@@ -100,6 +100,11 @@ public final class SerialQueue<T> {
 		}
 		T item = this.backlog.poll();
 		this.working = item != null;
+		if (done != null && item != null) {
+			// As a pool does between tasks. An owner that closes discards the items
+			// first.
+			Thread.interrupted();
+		}
 		if (this.waiters > 0) {
 			notifyAll();
 		}

@@ -55,11 +55,29 @@ class SerialQueueTests {
 	void whenTheConsumerFailsShouldContinue() {
 		SerialQueue<String> queue = new SerialQueue<>(this.thread::add, this.backlog, (item) -> {
 			this.consumed.add(item);
-			throw new IllegalStateException("for the test");
+			SerialQueueTests.<RuntimeException>throwAsKotlinCan(new Throwable("for the test"));
 		});
 		Stream.of("a", "b").forEach(queue::offer);
 		this.thread.remove().run();
 		assertThat(this.consumed).containsExactly("a", "b");
+	}
+
+	@SuppressWarnings("unchecked")
+	private static <T extends Throwable> void throwAsKotlinCan(Throwable failure) throws T {
+		throw (T) failure;
+	}
+
+	@Test
+	void whenTheConsumerInterruptsItselfShouldNotDisturbTheNextItem() {
+		SerialQueue<String> queue = new SerialQueue<>(this.thread::add, this.backlog, (item) -> {
+			this.consumed.add(item + " " + Thread.interrupted());
+			if (item.equals("a")) {
+				Thread.currentThread().interrupt();
+			}
+		});
+		Stream.of("a", "b").forEach(queue::offer);
+		this.thread.remove().run();
+		assertThat(this.consumed).containsExactly("a false", "b false");
 	}
 
 	@Test

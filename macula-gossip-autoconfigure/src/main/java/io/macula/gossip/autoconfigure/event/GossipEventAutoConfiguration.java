@@ -25,7 +25,7 @@ import io.macula.gossip.event.ReactiveEventPublisher;
 import io.micrometer.observation.ObservationRegistry;
 import reactor.core.publisher.Mono;
 
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -62,7 +62,7 @@ public final class GossipEventAutoConfiguration {
 	}
 
 	@Bean
-	static PayloadListenerFactory gossipPayloadListenerFactory(BeanFactory beans) {
+	static PayloadListenerFactory gossipPayloadListenerFactory(ListableBeanFactory beans) {
 		return new PayloadListenerFactory(beans);
 	}
 

@@ -6,7 +6,7 @@ import io.macula.gossip.event.ClusterEventEnvelope;
 import io.macula.gossip.event.EventTypes;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.AnnotationConfigUtils;
@@ -25,9 +25,9 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  */
 final class PayloadListenerFactory implements EventListenerFactory, Ordered {
 
-	private final BeanFactory beans;
+	private final ListableBeanFactory beans;
 
-	PayloadListenerFactory(BeanFactory beans) {
+	PayloadListenerFactory(ListableBeanFactory beans) {
 		this.beans = beans;
 	}
 
@@ -39,7 +39,20 @@ final class PayloadListenerFactory implements EventListenerFactory, Ordered {
 		}
 		EventListener annotation = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
 		return annotation != null && annotation.classes().length == 0
-				&& EventTypes.declaredBy(method).findAny().isPresent() && hasSpringsDefaultFactory();
+				&& EventTypes.declaredBy(method).findAny().isPresent() && hasSpringsDefaultFactory()
+				&& !isTakenByAnother(method);
+	}
+
+	/**
+	 * Another factory can have the same order as this one.
+	 */
+	private boolean isTakenByAnother(Method method) {
+		Object springs = this.beans.getBean(AnnotationConfigUtils.EVENT_LISTENER_FACTORY_BEAN_NAME);
+		return this.beans.getBeansOfType(EventListenerFactory.class, false, false)
+			.values()
+			.stream()
+			.anyMatch((other) -> other != springs && !(other instanceof PayloadListenerFactory)
+					&& other.supportsMethod(method));
 	}
 
 	/**

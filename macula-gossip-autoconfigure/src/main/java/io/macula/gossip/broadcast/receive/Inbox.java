@@ -297,7 +297,7 @@ final class Inbox {
 		try {
 			this.watch.run(task.action());
 		}
-		catch (RuntimeException | Error ex) {
+		catch (Throwable ex) {
 			logger.error("A listener of a cluster event failed", LogText.sanitizeMessages(ex));
 		}
 	}

@@ -119,7 +119,8 @@ public final class BroadcastCaches implements BeanFactoryAware, SmartInitializin
 		Advisory.find("the changes that send no evictions", this.caches::limitations).forEach(this::limitation);
 		this.broadcast.open(this.receiver);
 		this.flushes.open();
-		if (Mocks.messengerOf(this.broadcast.cluster()).isPresent()) {
+		// A call from the timer would disturb a test that is stubbing its mock
+		if (Mocks.messengerOf(this.broadcast.cluster()).isPresent() && !Mocks.isUnnamed(this.broadcast.cluster())) {
 			this.log.lease().configure(this.maxPause, () -> this.receiver.clearAll("this process was paused"));
 			long period = this.maxPause.toNanos() / RENEWALS_OF_A_LEASE;
 			this.timer.scheduleWithFixedDelay(this::tick, period, period, TimeUnit.NANOSECONDS);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.AnnotationConfigUtils;
@@ -19,6 +19,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.DefaultEventListenerFactory;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.event.EventListenerFactory;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.ResolvableTypeProvider;
@@ -72,6 +73,12 @@ class PayloadListenerFactoryTests {
 		assertThat(calls(this.plainSpring.withAllowBeanDefinitionOverriding(true)
 			.withBean(bean, EventListenerFactory.class, () -> deaf)
 			.withUserConfiguration(FactoryConfiguration.class))).isEmpty();
+		assertThat(calls(this.plainSpring.withInitializer((context) -> {
+			GenericApplicationContext beans = (GenericApplicationContext) context;
+			beans.setAllowBeanDefinitionOverriding(true);
+			beans.registerBean(PayloadListenerFactory.class, () -> new PayloadListenerFactory(beans));
+			beans.registerBean(bean, EventListenerFactory.class, () -> deaf);
+		}))).as("with the application's factory defined last").isEmpty();
 	}
 
 	private static List<String> calls(ApplicationContextRunner runner) {
@@ -114,7 +121,7 @@ class PayloadListenerFactoryTests {
 	static class FactoryConfiguration {
 
 		@Bean
-		static PayloadListenerFactory payloadListenerFactory(BeanFactory beans) {
+		static PayloadListenerFactory payloadListenerFactory(ListableBeanFactory beans) {
 			return new PayloadListenerFactory(beans);
 		}
 

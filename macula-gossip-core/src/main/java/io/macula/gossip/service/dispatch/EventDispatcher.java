@@ -155,7 +155,7 @@ public final class EventDispatcher {
 		try {
 			delivery.run();
 		}
-		catch (Exception | Error ex) {
+		catch (Throwable ex) {
 			try {
 				log(event, ex);
 			}

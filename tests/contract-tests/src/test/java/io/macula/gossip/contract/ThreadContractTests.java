@@ -32,7 +32,10 @@ import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
@@ -105,6 +108,16 @@ class ThreadContractTests {
 			other.getBean(ClusterEventPublisher.class).publish(new Saved("later"));
 			other.getBean(Leadership.class).yield();
 			Awaitility.await().untilAsserted(() -> assertThat(seen).containsKeys("remote later", "granted"));
+		}
+		Awaitility.await().untilAsserted(() -> assertThat(threadsSince(before)).isEmpty());
+	}
+
+	@Test
+	void whenAListenerFailsOnTheClosingEventShouldLeaveNoThread() {
+		Set<Thread> before = Thread.getAllStackTraces().keySet();
+		try (Cluster cluster = Cluster.onLoopback()) {
+			cluster.start(FailingToClose.class, "spring.cloud.discovery.enabled=true");
+			cluster.start(FailingToClose.class, "spring.cloud.discovery.enabled=true");
 		}
 		Awaitility.await().untilAsserted(() -> assertThat(threadsSince(before)).isEmpty());
 	}
@@ -200,6 +213,17 @@ class ThreadContractTests {
 
 	@EnableAutoConfiguration
 	public static class Plain {
+
+	}
+
+	@EnableAutoConfiguration
+	static class FailingToClose {
+
+		@EventListener(ContextClosedEvent.class)
+		@Order(Ordered.HIGHEST_PRECEDENCE)
+		void fail() {
+			throw new IllegalStateException("for the test");
+		}
 
 	}
 
