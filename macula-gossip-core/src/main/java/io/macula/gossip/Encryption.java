@@ -7,7 +7,9 @@ package io.macula.gossip;
  * A node states in its signed response to a challenge that it encrypts, so an attacker
  * cannot make two such nodes link in clear. {@code ConnectTo.ANNOUNCED} gives up that
  * guarantee, unless encryption is required. At start-up, a node tries a TLS handshake
- * with itself, which fails if a policy disables Ed25519 or TLS 1.3.
+ * with itself, which fails if a policy disables Ed25519 or TLS 1.3, or the JDK's
+ * providers are missing. A custom runtime image of JDK 17 or 21 needs the module
+ * {@code jdk.crypto.ec}.
  */
 public enum Encryption {
 

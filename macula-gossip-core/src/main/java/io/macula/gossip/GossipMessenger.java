@@ -23,7 +23,8 @@ import org.springframework.core.ParameterizedTypeReference;
  * becomes a map. Integers, {@code Double}, {@code
  * byte[]}, {@code List} and {@code Map} become their Erlang equivalents. A {@code Term}
  * is sent unchanged, which is the way to send atoms and tuples. See the documentation of
- * {@code Term} for the reverse mapping.
+ * {@code Term} for the reverse mapping. A {@code Character} becomes an integer, and a
+ * {@code Set} a list.
  * <p>
  * Messages to the same node arrive in the order in which they were sent. The outbound
  * queue of each node holds up to 10,000 messages or 32 MiB (twice the maximum message
@@ -37,7 +38,9 @@ import org.springframework.core.ParameterizedTypeReference;
  * map or set can have 1,000 keys that are not of one comparable class, and a decimal's
  * scale is limited to 100,000. Unpaired surrogates and a map with both {@code 1} and
  * {@code 1L} as keys cannot be sent. At most 10,000 calls await a response, or 20,000
- * including running callbacks. The starter's own features still work at that limit.
+ * including running callbacks. The starter's own features still work at that limit. An
+ * unreadable message, or one beyond the receiver's memory limits, fails without breaking
+ * the link.
  * <p>
  * The receiver may declare another type for some lossless conversions, such as
  * {@code int} for a small {@code Long}. Others are refused, such as {@code 2.0} to

@@ -20,14 +20,22 @@ import io.macula.gossip.NodeName;
  * time to idle and counts no hit. Reads through Spring see it at once. A read of the
  * native cache sees it once the entry is removed, which can wait for a load. Record and
  * enum keys are matched without their class name. On the module path, open a record's
- * package to {@code io.macula.gossip.autoconfigure}.
+ * package to {@code io.macula.gossip.autoconfigure}. One scan of a cache's keys serves
+ * all waiting evictions of such keys. Ehcache's {@code loader-writer} counts as a writer,
+ * even if it only loads.
  * <p>
- * When a transaction ends, this instance evicts the entry again, which also drops a value
- * that the transaction has put since. A cache with a writer has its whole memory cleared
- * then. A transaction-aware manager discards a direct eviction on a rollback, so nothing
- * is sent. In a reactive transaction, an eviction from a {@code beforeCommit} callback
- * can be lost if an {@code afterCommit} callback fails, so evict in the transactional
- * method.
+ * A value is not cached if its key was evicted after its load, or the load's transaction,
+ * began. For a method that returns a {@code Mono} or a future, the instance's oldest
+ * reactive transaction counts. A method that publishes a cluster event makes its
+ * evictions before each event too. If its key uses {@code #result}, its events and all
+ * later ones are held until it returns, or are sent after 1 s or 4 MiB with a warning.
+ * <p>
+ * When a transaction ends, this instance evicts the entry again, because another thread
+ * may have cached the old row meanwhile. That also drops a value that the transaction has
+ * put since. A cache with a writer has its whole memory cleared then. A transaction-aware
+ * manager discards a direct eviction on a rollback, so nothing is sent. In a reactive
+ * transaction, an eviction from a {@code beforeCommit} callback can be lost if an
+ * {@code afterCommit} callback fails, so evict in the transactional method.
  * <p>
  * For direct evictions, the starter wraps the {@code CacheManager} beans, their covered
  * caches and the covered {@code Cache} beans. If a class is final, or has a final method

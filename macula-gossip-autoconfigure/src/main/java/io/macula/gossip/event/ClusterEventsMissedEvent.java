@@ -11,7 +11,9 @@ import org.springframework.context.ApplicationEvent;
  * <p>
  * It is also published, without an {@link #isExact() exact} count, if the sender
  * published an event while this instance was starting and not yet connected, or if the
- * sender was lost and another instance of its application connects.
+ * sender was lost and another instance of its application connects. That loss is reported
+ * once, on the nodes that saw it. Other applications get the event only if the sender
+ * fell silent.
  */
 public final class ClusterEventsMissedEvent extends ApplicationEvent {
 

@@ -6,7 +6,7 @@ import io.macula.gossip.NodeName;
 
 /**
  * The leader of this application's instances: the ready one that has served longest. It
- * is not a lock, because each side of a partition has its own. The bean exists if
+ * is not a lock, because each side of a partition can have its own. The bean exists if
  * {@code macula.gossip.leader.enabled} or {@code macula.gossip.standalone} is set.
  * Thread-safe; no method waits for another node.
  * <p>
