@@ -83,7 +83,8 @@ class NativeHintsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "org.springframework.cache.interceptor.SimpleKey,params", "org.ehcache.core.EhcacheBase,store",
-			"org.cache2k.core.WiredCache,writer" })
+			"org.cache2k.core.WiredCache,writer",
+			"org.springframework.cache.jcache.interceptor.AbstractJCacheKeyOperation,keyGenerator" })
 	void reflectivelyUsedFieldShouldHaveAHint(Class<?> type, String field) {
 		assertThat(type).hasDeclaredFields(field);
 		assertThat(read(type.getName(), "fields[*].name")).contains(field);

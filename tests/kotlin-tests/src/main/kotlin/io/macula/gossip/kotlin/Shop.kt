@@ -44,6 +44,14 @@ data class PriceKey(val sku: String, val currency: Currency = Currency.EUR, priv
 @JvmRecord
 data class RecordKey(val sku: String)
 
+@JvmInline
+value class Sku(val text: String)
+
+/** Kotlin adds a suffix to the names of this class's generated methods. */
+data class StockKey(val sku: Sku, internal val store: Int) {
+	constructor(store: Int) : this(Sku("apple"), store)
+}
+
 data class CaseInsensitiveKey(val sku: String) {
 	override fun equals(other: Any?) = other is CaseInsensitiveKey && other.sku.equals(sku, ignoreCase = true)
 

@@ -122,7 +122,8 @@ class ShopTests {
 	void evictionShouldRemoveOnlyTheMatchingEntryWhenTheKeyIsADataClass(CapturedOutput output) {
 		List<Object> keys = List.of(new PriceKey("apple", Currency.EUR, true),
 				new PriceKey("apple", Currency.USD, true), new PriceKey("apple", Currency.EUR, false),
-				new RecordKey("apple"), new RecordKey("pear"), new kotlin.Pair<>("apple", 1));
+				new RecordKey("apple"), new RecordKey("pear"), new kotlin.Pair<>("apple", 1), new StockKey(3),
+				new StockKey(4));
 		Cache cache = this.there.getBean(CacheManager.class).getCache("prices");
 		for (Object key : keys) {
 			keys.forEach((each) -> cache.put(each, 1));
