@@ -1,9 +1,12 @@
 package io.macula.gossip.leader.job;
 
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
@@ -23,16 +26,25 @@ import io.macula.gossip.service.dispatch.EventDispatcher;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import reactor.core.publisher.Mono;
 
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.boot.CommandLineRunner;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.Task;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
+import org.springframework.scheduling.support.TaskUtils;
+import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.given;
@@ -73,6 +85,38 @@ class CallerTests {
 		});
 	}
 
+	static Stream<Named<UnaryOperator<Runnable>>> schedulerWrappers() {
+		Method run = ClassUtils.getMethod(Runnable.class, "run");
+		return Stream.of(Named.of("scheduled method", (job) -> new ScheduledMethodRunnable(job, run)),
+				Named.of("task", (job) -> new Task(job).getRunnable()),
+				Named.of("error handler", (job) -> TaskUtils.decorateTaskWithErrorHandler(job, null, false)));
+	}
+
+	@ParameterizedTest
+	@MethodSource("schedulerWrappers")
+	void eachWrapperOfSpringsSchedulerShouldBeRecognizedByItself(UnaryOperator<Runnable> wrapper) {
+		List<Caller.Kind> callers = new ArrayList<>();
+		wrapper.apply(() -> callers.add(caller())).run();
+		assertThat(callers).containsExactly(Caller.Kind.SCHEDULER);
+	}
+
+	@Test
+	void callThatGetsThePublisherOfAScheduledMethodShouldBeClassifiedAsTheSchedulers() {
+		new ApplicationContextRunner().withUserConfiguration(Assembling.class)
+			.run((context) -> assertThat(context.getBean(Assembling.class).caller).isEqualTo(Caller.Kind.SCHEDULER));
+	}
+
+	@Test
+	void callBySpringApplicationShouldBeClassifiedAsStartUp() {
+		List<Caller.Kind> callers = new ArrayList<>();
+		new SpringApplicationBuilder(Object.class).web(WebApplicationType.NONE)
+			.registerShutdownHook(false)
+			.initializers((context) -> callers.add(caller()))
+			.run()
+			.close();
+		assertThat(callers).containsExactly(Caller.Kind.START_UP);
+	}
+
 	@Test
 	void membershipListenerShouldBeClassifiedAsAClusterCaller() {
 		List<Caller.Kind> callers = new ArrayList<>();
@@ -87,6 +131,19 @@ class CallerTests {
 
 	@ClusterEvent("caller-note")
 	record Note(String text) {
+
+	}
+
+	@EnableScheduling
+	static class Assembling {
+
+		private Caller.Kind caller;
+
+		@Scheduled(cron = "@yearly")
+		Mono<Void> reactive() {
+			this.caller = caller();
+			return Mono.empty();
+		}
 
 	}
 

@@ -53,6 +53,7 @@ class JobReportContractTests {
 	void starterShouldWarnWhenABeanCallsItsOwnLeaderOnlyMethod(CapturedOutput output) {
 		start(SelfCalls.class);
 		assertThat(Warnings.in(output)).allMatch((line) -> line.contains("another bean"))
+			.noneMatch((line) -> line.contains("lambda$"))
 			.map((line) -> line.replaceFirst(".*SelfCalls\\.(\\w+) .*", "$1"))
 			.containsExactlyInAnyOrder("direct", "reference", "lambda", "anonymous", "withArgument", "viaPrivate",
 					"inherited");

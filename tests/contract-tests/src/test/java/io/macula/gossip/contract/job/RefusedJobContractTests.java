@@ -6,6 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 import io.awspring.cloud.sqs.annotation.SqsListener;
+import io.awspring.cloud.sqs.listener.MessageListener;
 import io.macula.gossip.GossipHandler;
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.NodeDownEvent;
@@ -16,6 +17,7 @@ import io.macula.gossip.event.ClusterEventEnvelope;
 import io.macula.gossip.event.ClusterEventsMissedEvent;
 import io.macula.gossip.leader.LeaderOnly;
 import jakarta.annotation.PostConstruct;
+import jakarta.annotation.PreDestroy;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock.InterceptMode;
@@ -28,6 +30,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -37,6 +41,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
+import org.springframework.messaging.Message;
 import org.springframework.messaging.handler.annotation.MessageMapping;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.event.TransactionalEventListener;
@@ -71,7 +76,10 @@ class RefusedJobContractTests {
 				Arguments.of(Initializing.class, "ApplicationReadyEvent"),
 				Arguments.of(Destroying.class, "remove @LeaderOnly"), Arguments.of(Closing.class, "destroyMethod"),
 				Arguments.of(AutoClosing.class, "destroyMethod"), Arguments.of(LockedInScheduler.class, "PROXY_METHOD"),
-				Arguments.of(LockedWithTwoSchedules.class, "PROXY_METHOD"));
+				Arguments.of(LockedWithTwoSchedules.class, "PROXY_METHOD"), Arguments.of(Consuming.class, "container"),
+				Arguments.of(Preparing.class, "ApplicationReadyEvent"),
+				Arguments.of(Releasing.class, "remove @LeaderOnly"),
+				Arguments.of(Disposing.class, "remove @LeaderOnly"), Arguments.of(ShuttingDown.class, "destroyMethod"));
 	}
 
 	static Stream<Arguments> clusterEventListeners() {
@@ -180,6 +188,59 @@ class RefusedJobContractTests {
 		@LeaderOnly
 		@SqsListener("orders")
 		void run(String order) {
+		}
+
+	}
+
+	static class Consuming implements MessageListener<String> {
+
+		@LeaderOnly
+		@Override
+		public void onMessage(Message<String> order) {
+		}
+
+	}
+
+	static class Preparing implements InitializingBean {
+
+		@LeaderOnly
+		@Override
+		public void afterPropertiesSet() {
+		}
+
+	}
+
+	static class Releasing {
+
+		@LeaderOnly
+		@PreDestroy
+		void run() {
+		}
+
+	}
+
+	static class Disposing implements DisposableBean {
+
+		@LeaderOnly
+		@Override
+		public void destroy() {
+		}
+
+	}
+
+	public static class LedgerPool {
+
+		@LeaderOnly
+		public void shutdown() {
+		}
+
+	}
+
+	static class ShuttingDown {
+
+		@Bean
+		LedgerPool pool() {
+			return new LedgerPool();
 		}
 
 	}
