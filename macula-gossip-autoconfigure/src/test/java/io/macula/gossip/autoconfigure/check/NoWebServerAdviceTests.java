@@ -36,6 +36,11 @@ class NoWebServerAdviceTests {
 	}
 
 	@Test
+	void whenApplicationStartsAfterMainHasReturnedShouldLogKeepAliveAdvice() {
+		assertThat(run("--background").output()).contains("ready", ADVICE);
+	}
+
+	@Test
 	void whenKeepAliveIsSetShouldNotSuggestIt() {
 		assertThat(run("--spring.main.keep-alive=true", "--close").output()).contains("ready").doesNotContain(ADVICE);
 	}
@@ -68,9 +73,19 @@ class NoWebServerAdviceTests {
 		/**
 		 * Start the application.
 		 * @param arguments the command-line arguments; {@code --close} closes the context
-		 * after start-up, and {@code --thread} runs a non-daemon thread during start-up
+		 * after start-up, {@code --thread} runs a non-daemon thread during start-up, and
+		 * {@code --background} starts on another thread than the main one
 		 */
 		public static void main(String[] arguments) {
+			if (List.of(arguments).contains("--background")) {
+				new Thread(() -> start(arguments)).start();
+			}
+			else {
+				start(arguments);
+			}
+		}
+
+		private static void start(String[] arguments) {
 			List<String> all = List.of(arguments);
 			SpringApplication application = new SpringApplication(Application.class);
 			application.setWebApplicationType(WebApplicationType.NONE);

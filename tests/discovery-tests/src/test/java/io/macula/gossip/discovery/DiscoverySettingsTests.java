@@ -11,10 +11,14 @@ import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.cloud.GossipDiscoveryClient;
 import io.macula.gossip.cloud.GossipReactiveDiscoveryClient;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
@@ -57,6 +61,13 @@ class DiscoverySettingsTests {
 		assertThat(context.getBeansOfType(GossipDiscoveryClient.class)).isEmpty();
 		assertThat(context.getBeansOfType(GossipReactiveDiscoveryClient.class)).isEmpty();
 		assertThat(context.getBeansOfType(Registration.class)).isEmpty();
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void whenAReactiveWebApplicationHasNoNameShouldWarn(CapturedOutput output) {
+		this.applications.start("", OrdersApplication.class, "spring.main.web-application-type=reactive");
+		assertThat(output).contains("no name, so other applications cannot discover it");
 	}
 
 	@ParameterizedTest
