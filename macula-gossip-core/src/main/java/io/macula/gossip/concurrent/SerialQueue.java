@@ -144,7 +144,12 @@ public final class SerialQueue<T> {
 	 * @return whether they have
 	 */
 	public boolean awaitIdle(long deadline) throws InterruptedException {
-		return !OwnedThreads.isClosing(this.worker) && await(() -> !this.working, deadline);
+		// Reading the worker's stack is slow
+		return isIdle() || (!OwnedThreads.isClosing(this.worker) && await(this::isIdle, deadline));
+	}
+
+	private synchronized boolean isIdle() {
+		return !this.working;
 	}
 
 	/**
