@@ -22,7 +22,7 @@ public record CallResults<T>(Map<NodeName, @Nullable T> responses, Map<NodeName,
 	 * Create a result from copies of the maps.
 	 */
 	public CallResults {
-		responses = Collections.unmodifiableMap(new TreeMap<NodeName, @Nullable T>(responses));
+		responses = Collections.<NodeName, @Nullable T>unmodifiableMap(new TreeMap<NodeName, @Nullable T>(responses));
 		failures = Collections.unmodifiableMap(new TreeMap<>(failures));
 	}
 

@@ -26,7 +26,8 @@ final class InstanceCalls<T> {
 
 	private final Map<NodeName, CompletableFuture<@Nullable T>> calls = new HashMap<>();
 
-	private final Map<NodeName, @Nullable T> responses = Collections.synchronizedMap(new HashMap<>());
+	private final Map<NodeName, @Nullable T> responses = Collections
+		.<NodeName, @Nullable T>synchronizedMap(new HashMap<>());
 
 	private final Map<NodeName, CallException> failures = new ConcurrentHashMap<>();
 
