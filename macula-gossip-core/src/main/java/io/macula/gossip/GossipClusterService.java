@@ -272,9 +272,8 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * side, and this method does not block. An instance that is already down is not
 	 * called.
 	 * <p>
-	 * While this node is {@linkplain #isJoining() joining}, and is still connecting or
-	 * has found no other instance, it first waits for up to half of the timeout. The
-	 * request is converted only then, so do not change it.
+	 * While this node is {@linkplain #isJoining() joining}, it first waits, for up to
+	 * half of the timeout. The request is converted only then, so do not change it.
 	 * @param <T> the response type
 	 * @param application its {@code spring.application.name}, in any case
 	 * @param process the handler's name

@@ -37,6 +37,14 @@ final class InstanceCalls<T> {
 	static <T> CompletableFuture<CallResults<T>> start(GossipClusterService service, String application, String process,
 			@Nullable Object request, ParameterizedTypeReference<T> type, Duration timeout) {
 		Assert.hasText(application, "'application' must not be empty");
+		Function<Duration, CompletableFuture<CallResults<T>>> call = (left) -> callNow(service, application, process,
+				request, type, left);
+		return (service.getMessenger() instanceof JoinDelay delay)
+				? delay.afterJoining(service::isJoining, timeout, call) : call.apply(timeout);
+	}
+
+	private static <T> CompletableFuture<CallResults<T>> callNow(GossipClusterService service, String application,
+			String process, @Nullable Object request, ParameterizedTypeReference<T> type, Duration timeout) {
 		long begun = System.nanoTime();
 		List<GossipNode> nodes = service.getTrustedNodes();
 		// A running node lists itself

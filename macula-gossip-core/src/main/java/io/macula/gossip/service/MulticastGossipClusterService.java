@@ -7,12 +7,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
 import io.macula.gossip.AnnouncementResult;
-import io.macula.gossip.CallResults;
 import io.macula.gossip.EventStatistics;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessenger;
@@ -43,8 +41,6 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
-import org.springframework.core.ParameterizedTypeReference;
-import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -103,8 +99,6 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 
 	private final TrustRequirements requirements;
 
-	private final JoiningCalls joiningCalls;
-
 	MulticastGossipClusterService(GossipSettings settings) {
 		this.settings = settings;
 		this.warnings = new RateLimitedLog(this.logger, System::nanoTime);
@@ -116,7 +110,6 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 				settings.membership().limits().suspectAfter().plus(settings.membership().limits().probeTimeout()),
 				new MulticastServiceInternals(this.dispatchers, settings, this.local, () -> this.source.get().session(),
 						() -> this.source.get().isOpening(), this.requirements));
-		this.joiningCalls = new JoiningCalls(settings);
 		this.name = new LocalNodeName(settings);
 		this.reporting = new Reporting(this.counters, this.connectTimes, this.logger, this.warnings,
 				(event) -> this.dispatchers.dispatch(event.apply(this.source.get())), this.dispatchers::check);
@@ -399,14 +392,6 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 	@Override
 	public GossipMessenger getMessenger() {
 		return this.messenger;
-	}
-
-	@Override
-	public <T> CompletableFuture<CallResults<T>> callAll(String application, String process, @Nullable Object request,
-			ParameterizedTypeReference<T> type, Duration timeout) {
-		Assert.hasText(application, "'application' must not be empty");
-		return this.joiningCalls.afterJoining(this, application, timeout,
-				(left) -> GossipClusterService.super.callAll(application, process, request, type, left));
 	}
 
 	@Override

@@ -6,10 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 import io.macula.gossip.CallException;
 import io.macula.gossip.GossipMessageHandler;
 import io.macula.gossip.GossipMessenger;
+import io.macula.gossip.JoinDelay;
 import io.macula.gossip.MessageStatistics;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.LinkLayer;
@@ -32,7 +35,7 @@ import org.springframework.core.ParameterizedTypeReference;
  * Sends messages over the links of the current session, and keeps handlers registered
  * across sessions. Thread-safe.
  */
-public final class Messenger implements GossipMessenger, ProcessDirectory {
+public final class Messenger implements GossipMessenger, ProcessDirectory, JoinDelay {
 
 	private final String cluster;
 
@@ -43,6 +46,8 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 	private final Duration failureDetectionTime;
 
 	private final ServiceInternals internals;
+
+	private final JoiningCalls joiningCalls;
 
 	private final Map<String, RegisteredHandler> handlers = new HashMap<>();
 
@@ -65,6 +70,13 @@ public final class Messenger implements GossipMessenger, ProcessDirectory {
 		this.cluster = cluster;
 		this.codec = codec;
 		this.observer = observer;
+		this.joiningCalls = new JoiningCalls(cluster);
+	}
+
+	@Override
+	public <T> CompletableFuture<T> afterJoining(BooleanSupplier joining, Duration timeout,
+			Function<Duration, CompletableFuture<T>> call) {
+		return this.joiningCalls.afterJoining(joining, timeout, call);
 	}
 
 	@Override

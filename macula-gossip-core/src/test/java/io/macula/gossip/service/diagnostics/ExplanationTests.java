@@ -115,7 +115,7 @@ class ExplanationTests {
 	void explanationShouldSaySinceWhenANodeHasBeenUpOrSilent() {
 		assertThat(explain(node(NodeState.CONNECTED, null))).singleElement()
 			.asString()
-			.contains("up since 2026-11-23T10:00:01Z", "2026-11-23T10:00:02Z from 127.0.0.2");
+			.contains("connected to this node since 2026-11-23T10:00:01Z", "2026-11-23T10:00:02Z from 127.0.0.2");
 		assertThat(explain(node(NodeState.SUSPECTED, null))).singleElement()
 			.asString()
 			.contains("silent since 2026-11-23T10:00:02Z", "probed");

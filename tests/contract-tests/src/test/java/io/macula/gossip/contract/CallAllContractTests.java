@@ -19,8 +19,11 @@ import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.service.ServiceHooks;
 import io.macula.gossip.test.GossipTestNetwork;
 import io.macula.gossip.test.GossipTestNode;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -78,6 +81,7 @@ class CallAllContractTests {
 	void instanceThatCrashesDuringTheCallShouldBeAFailure() {
 		GossipClusterService self = start(ORDERS, "usage=1");
 		GossipClusterService crashing = start(ORDERS, "usage=stuck");
+		Awaitility.await().until(() -> !self.isJoining());
 		CompletableFuture<CallResults<Usage>> call = self.callAll("orders", "usage", "today", Usage.class,
 				Duration.ofHours(1));
 		ServiceHooks.crash(crashing);
@@ -86,15 +90,17 @@ class CallAllContractTests {
 		assertThat(results.failures()).containsOnlyKeys(crashing.getNodeName());
 	}
 
-	@Test
-	void joiningNodeShouldCallTheInstanceThatItFindsLate() {
-		GossipClusterService self = start(ORDERS, "usage=1", "macula.gossip.interval=30s");
-		CompletableFuture<CallResults<Usage>> call = self.callAll("orders", "usage", "today", Usage.class,
-				Duration.ofMinutes(2));
-		start(ORDERS, "usage=2", "macula.gossip.interval=30s");
+	@ParameterizedTest(name = "through a decorator that lacks the method: {0}")
+	@ValueSource(booleans = { false, true })
+	void joiningNodeShouldAlsoCallTheInstanceThatItFindsLate(boolean decorated) {
+		start(ORDERS, "usage=1", "macula.gossip.interval=30s");
+		GossipClusterService self = start(ORDERS, "usage=2", "macula.gossip.interval=30s");
+		CompletableFuture<CallResults<Usage>> call = (decorated ? decorate(self) : self).callAll("orders", "usage",
+				"today", Usage.class, Duration.ofSeconds(20));
+		start(ORDERS, "usage=3", "macula.gossip.interval=30s");
 		assertThat(call).succeedsWithin(TIMEOUT)
-			.satisfies(
-					(results) -> assertThat(results.responses().values()).containsExactly(new Usage(1), new Usage(2)));
+			.satisfies((results) -> assertThat(results.responses().values()).containsExactly(new Usage(1), new Usage(2),
+					new Usage(3)));
 	}
 
 	@Test
@@ -119,16 +125,6 @@ class CallAllContractTests {
 			.havingCause()
 			.isInstanceOfSatisfying(CallException.class,
 					(ex) -> assertThat(ex.getReason()).isEqualTo(Reason.NOT_RUNNING));
-	}
-
-	@Test
-	void decoratorThatLacksTheMethodShouldStillCallAll() {
-		GossipClusterService self = start(ORDERS, "usage=1");
-		start(ORDERS, "usage=2");
-		GossipClusterService decorator = (GossipClusterService) Proxy.newProxyInstance(getClass().getClassLoader(),
-				new Class<?>[] { GossipClusterService.class }, (proxy, method, arguments) -> method.isDefault()
-						? InvocationHandler.invokeDefault(proxy, method, arguments) : method.invoke(self, arguments));
-		assertThat(decorator.callAll("orders", "usage", "today", Usage.class).join().responses()).hasSize(2);
 	}
 
 	@Test
@@ -163,6 +159,14 @@ class CallAllContractTests {
 					.succeedsWithin(TIMEOUT)
 					.isEqualTo(new CallResults<>(Map.of(near.name(), 1), Map.of()));
 			});
+	}
+
+	private GossipClusterService decorate(GossipClusterService service) {
+		return (GossipClusterService) Proxy.newProxyInstance(getClass().getClassLoader(),
+				new Class<?>[] { GossipClusterService.class },
+				(proxy, method, arguments) -> method.isDefault()
+						? InvocationHandler.invokeDefault(proxy, method, arguments)
+						: method.invoke(service, arguments));
 	}
 
 	private GossipClusterService start(String... properties) {

@@ -122,6 +122,7 @@ class CallGivingUpContractTests {
 	@EnumSource
 	void callToAllShouldBeSentAndReleased(GivingUp way) {
 		GossipClusterService service = Cluster.service(caller);
+		Awaitility.await().until(() -> !service.isJoining());
 		CompletableFuture<?> call = this.garbage.add(service.callAll(APPLICATION, "stock", 1,
 				this.garbage.add(ParameterizedTypeReference.forType(Integer.class)), way.timeout()));
 		way.begin(call);
@@ -143,7 +144,7 @@ class CallGivingUpContractTests {
 					way.timeout()));
 			this.garbage.assertCollected();
 			Handlers handlers = late.start(Handlers.class).getBean(Handlers.class);
-			assertThat(early.callAll(APPLICATION, "stock", 2, Integer.class, TIMEOUT)).succeedsWithin(TIMEOUT);
+			assertThat(early.callAll(APPLICATION, "stock", 2, Integer.class)).succeedsWithin(TIMEOUT);
 			assertThat(handlers.received).containsExactly(2);
 		}
 	}

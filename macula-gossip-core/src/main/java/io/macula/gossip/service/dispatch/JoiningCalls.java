@@ -1,45 +1,41 @@
-package io.macula.gossip.service;
+package io.macula.gossip.service.dispatch;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.JoinDelay;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.RetryingExecutor;
-import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.support.JoinProgress;
 
 /**
- * Delays a call to all instances while this node may not have found them yet. It would
- * otherwise get only its own response, and no failure. Thread-safe.
+ * Holds the calls to all instances while this node is joining. Thread-safe.
  */
-final class JoiningCalls {
+final class JoiningCalls implements JoinDelay {
 
 	private final Executor threads;
 
-	JoiningCalls(GossipSettings settings) {
+	JoiningCalls(String cluster) {
 		// Sending converts the request, and a failure runs the application's callbacks
-		this.threads = new RetryingExecutor(new OwnedThreads().elastic("gossip-" + settings.cluster() + "-call-all"));
+		this.threads = new RetryingExecutor(new OwnedThreads().elastic("gossip-" + cluster + "-call-all"));
 	}
 
-	/**
-	 * Make a call once the instances are found, or half of its time is over.
-	 * @param call takes the time that is left
-	 */
-	<T> CompletableFuture<T> afterJoining(GossipClusterService service, String application, Duration timeout,
+	@Override
+	public <T> CompletableFuture<T> afterJoining(BooleanSupplier joining, Duration timeout,
 			Function<Duration, CompletableFuture<T>> call) {
-		if (!mayFindMore(service, application)) {
+		if (!joining.getAsBoolean()) {
 			return call.apply(timeout);
 		}
 		long begun = System.nanoTime();
 		Supplier<Duration> left = () -> timeout.minusNanos(System.nanoTime() - begun);
 		CompletableFuture<T> result = new CompletableFuture<>();
 		CompletableFuture<Boolean> found = JoinProgress
-			.when(() -> left.get().compareTo(timeout.dividedBy(2)) <= 0 || !mayFindMore(service, application));
+			.when(() -> left.get().compareTo(timeout.dividedBy(2)) <= 0 || !joining.getAsBoolean());
 		result.whenComplete((value, failure) -> found.cancel(false));
 		found.thenComposeAsync((any) -> {
 			CompletableFuture<T> started = result.isDone() ? result : call.apply(left.get());
@@ -54,17 +50,6 @@ final class JoiningCalls {
 			}
 		});
 		return result;
-	}
-
-	/**
-	 * Ask whether it is connecting before the nodes are read, or one that links in
-	 * between is in neither.
-	 */
-	private static boolean mayFindMore(GossipClusterService service, String application) {
-		return service.isJoining() && (service.isConnecting() || service.getTrustedNodes()
-			.stream()
-			.noneMatch((node) -> application.strip().equalsIgnoreCase(node.application())
-					&& !node.name().equals(service.getNodeName())));
 	}
 
 }
