@@ -46,6 +46,11 @@
 			<artifactId>caffeine</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>io.macula</groupId>
+			<artifactId>macula-gossip-spring-boot-starter-test</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-test</artifactId>
 			<scope>test</scope>

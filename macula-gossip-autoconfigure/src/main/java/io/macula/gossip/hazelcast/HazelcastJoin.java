@@ -35,6 +35,8 @@ public final class HazelcastJoin {
 
 	private final Duration initialDelay;
 
+	private final boolean testNetwork;
+
 	private volatile boolean applied;
 
 	/**
@@ -42,12 +44,15 @@ public final class HazelcastJoin {
 	 * @param cluster the cluster
 	 * @param startCluster starts it, unless the application does so itself
 	 * @param initialDelay how long a member listens for others before it founds a cluster
+	 * @param testNetwork whether the node is a test's, which must not reach another host
 	 */
-	public HazelcastJoin(GossipClusterService cluster, Runnable startCluster, Duration initialDelay) {
+	public HazelcastJoin(GossipClusterService cluster, Runnable startCluster, Duration initialDelay,
+			boolean testNetwork) {
 		this.cluster = cluster;
 		this.members = new LocalMembers(cluster);
 		this.startCluster = startCluster;
 		this.initialDelay = initialDelay;
+		this.testNetwork = testNetwork;
 	}
 
 	public boolean isApplied() {
@@ -72,7 +77,10 @@ public final class HazelcastJoin {
 		setDefault(config, "hazelcast.merge.next.run.delay.seconds", "15");
 
 		this.startCluster.run();
-		if (!this.cluster.isRunning() || Standalone.isActive(this.cluster)) {
+		if (this.testNetwork) {
+			keepOnLoopback(config);
+		}
+		if (this.testNetwork || !this.cluster.isRunning() || Standalone.isActive(this.cluster)) {
 			// As in a test, which sends no packet
 			setDefault(config, "hazelcast.phone.home.enabled", "false");
 		}
@@ -85,6 +93,12 @@ public final class HazelcastJoin {
 				.findFirst()
 				.ifPresent((used) -> setDefault(config, LOCAL_ADDRESS, used.address().getHostAddress()));
 		}
+	}
+
+	private static void keepOnLoopback(Config config) {
+		config.getNetworkConfig().setPublicAddress(null).getInterfaces().setEnabled(false);
+		config.setProperty(LOCAL_ADDRESS, "127.0.0.1");
+		config.setProperty("hazelcast.socket.bind.any", "false");
 	}
 
 	private static void checkConflicts(Config config, JoinConfig join) {

@@ -23,6 +23,7 @@ import io.macula.gossip.leader.proxy.LeaderOnlyPostProcessor;
 import io.macula.gossip.service.ServiceHooks;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.DefaultLifecycleProcessor;
@@ -38,11 +39,12 @@ import org.springframework.util.Assert;
  * }
  * </pre>
  * <p>
- * The network settings are overridden as by {@link EnableGossip}. Each instance also gets
- * a node name of its own, and free ports for its web, management and gRPC servers. The
- * instances share whatever is static, such as a JCache provider's managers. A method
- * waits for at most a minute, and then throws an {@link IllegalStateException}. Use it
- * from one thread.
+ * The network settings are overridden as by {@link EnableGossip}, also those of a
+ * customizer. Only a service that your code builds keeps what that code sets. Each
+ * instance also gets a node name of its own, and free ports for its web, management and
+ * gRPC servers. The instances share whatever is static, such as a JCache provider's
+ * managers. A method waits for at most a minute, and then throws an
+ * {@link IllegalStateException}. Use it from one thread.
  */
 public final class GossipTestCluster implements AutoCloseable {
 
@@ -52,7 +54,7 @@ public final class GossipTestCluster implements AutoCloseable {
 
 	private final LoopbackNetwork network = new LoopbackNetwork();
 
-	private final List<ConfigurableApplicationContext> instances = new CopyOnWriteArrayList<>();
+	private final List<TestInstance> instances = new CopyOnWriteArrayList<>();
 
 	private final Supplier<SpringApplicationBuilder> application;
 
@@ -103,10 +105,8 @@ public final class GossipTestCluster implements AutoCloseable {
 	 * @return its context
 	 */
 	public ConfigurableApplicationContext addInstance(String... properties) {
-		ConfigurableApplicationContext instance = this.application.get()
-			.initializers(new TestInstanceInitializer(this.network))
-			.run(arguments(properties));
-		if (instance.getBeanProvider(GossipClusterService.class).getIfUnique() == null) {
+		TestInstance instance = TestInstance.start(this.application.get(), arguments(properties), this.network);
+		if (instance.context().getBeanProvider(GossipClusterService.class).getIfUnique() == null) {
 			instance.close();
 			throw new IllegalStateException(
 					"The application has no GossipClusterService. Pass the class that has @SpringBootApplication, and do not set macula.gossip.enabled=false.");
@@ -114,7 +114,7 @@ public final class GossipTestCluster implements AutoCloseable {
 		this.instances.add(instance);
 		await("The instances did not connect", () -> instances().stream().allMatch(this::seesTheOthers),
 				this::describeLinks);
-		return instance;
+		return instance.context();
 	}
 
 	/**
@@ -135,7 +135,10 @@ public final class GossipTestCluster implements AutoCloseable {
 	 * @return their contexts, in the order in which they started
 	 */
 	public List<ConfigurableApplicationContext> instances() {
-		return this.instances.stream().filter(ConfigurableApplicationContext::isActive).toList();
+		return this.instances.stream()
+			.map(TestInstance::context)
+			.filter(ConfigurableApplicationContext::isActive)
+			.toList();
 	}
 
 	/**
@@ -150,15 +153,18 @@ public final class GossipTestCluster implements AutoCloseable {
 
 	/**
 	 * Wait until one instance leads, and the others know that. Its listeners and jobs may
-	 * not have run yet.
+	 * not have run yet. Of several applications, that of the oldest instance counts.
 	 * @return the leader's context
 	 * @throws IllegalStateException if the leader is not enabled
 	 */
 	public ConfigurableApplicationContext awaitLeader() {
-		List<ConfigurableApplicationContext> electing = instances().stream()
+		List<ConfigurableApplicationContext> enabled = instances().stream()
 			.filter((instance) -> instance.getBeanProvider(Leadership.class).getIfUnique() != null)
 			.toList();
-		Assert.state(!electing.isEmpty(), "No running instance has a leader. Set macula.gossip.leader.enabled=true.");
+		Assert.state(!enabled.isEmpty(), "No running instance has a leader. Set macula.gossip.leader.enabled=true.");
+		List<ConfigurableApplicationContext> electing = enabled.stream()
+			.filter((instance) -> applicationOf(instance).equalsIgnoreCase(applicationOf(enabled.get(0))))
+			.toList();
 		List<ConfigurableApplicationContext> leaders = new ArrayList<>();
 		await("The instances did not agree on a leader", () -> {
 			leaders.clear();
@@ -179,7 +185,8 @@ public final class GossipTestCluster implements AutoCloseable {
 	 * @param instance one of {@link #instances()}
 	 */
 	public void stop(ConfigurableApplicationContext instance) {
-		remove(instance, instance::close);
+		remove(instance, () -> {
+		});
 	}
 
 	/**
@@ -190,9 +197,9 @@ public final class GossipTestCluster implements AutoCloseable {
 	 * @param instance one of {@link #instances()}
 	 */
 	public void crash(ConfigurableApplicationContext instance) {
-		remove(instance, () -> Teardown.run(() -> {
+		remove(instance, () -> {
 			Assert.state(
-					instance.getBeansOfType(GossipClusterService.class)
+					BeanFactoryUtils.beansOfTypeIncludingAncestors(instance, GossipClusterService.class)
 						.values()
 						.stream()
 						.filter(ServiceHooks::crash)
@@ -203,14 +210,18 @@ public final class GossipTestCluster implements AutoCloseable {
 			// A killed process finishes no request and no task
 			instance.getBeanProvider(DefaultLifecycleProcessor.class)
 				.ifUnique((phases) -> phases.setTimeoutPerShutdownPhase(0));
-		}, instance::close));
+		});
 	}
 
-	private void remove(ConfigurableApplicationContext instance, Runnable end) {
+	private void remove(ConfigurableApplicationContext instance, Runnable beforeClosing) {
 		Assert.isTrue(instances().contains(instance), "The context is not a running instance of this cluster");
 		NodeName name = nameOf(instance);
-		this.instances.remove(instance);
-		end.run();
+		TestInstance removed = this.instances.stream()
+			.filter((each) -> each.context() == instance)
+			.findFirst()
+			.orElseThrow();
+		this.instances.remove(removed);
+		Teardown.run(beforeClosing, removed::close);
 		await("The others still list " + name,
 				() -> instances().stream().noneMatch((other) -> serviceOf(other).getConnected().contains(name)),
 				this::describeLinks);
@@ -238,6 +249,10 @@ public final class GossipTestCluster implements AutoCloseable {
 
 	private static GossipClusterService serviceOf(ConfigurableApplicationContext instance) {
 		return instance.getBean(GossipClusterService.class);
+	}
+
+	private static String applicationOf(ConfigurableApplicationContext instance) {
+		return instance.getEnvironment().getProperty("spring.application.name", "").strip();
 	}
 
 	private static @Nullable NodeName nameOf(ConfigurableApplicationContext instance) {

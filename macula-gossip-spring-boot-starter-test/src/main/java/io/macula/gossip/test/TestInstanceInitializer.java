@@ -6,12 +6,14 @@ import java.util.Map;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.service.GossipClusterBuilder;
-import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.context.ApplicationContextInitializer;
-import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.CommandLinePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
@@ -22,7 +24,7 @@ import org.springframework.core.env.MutablePropertySources;
  * Prepares one instance of a {@link GossipTestCluster}: its node joins the test's
  * network, and its servers get free ports.
  */
-final class TestInstanceInitializer implements ApplicationContextInitializer<GenericApplicationContext> {
+final class TestInstanceInitializer implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
 	private static final String MANAGEMENT_PORT = "management.server.port";
 
@@ -33,7 +35,7 @@ final class TestInstanceInitializer implements ApplicationContextInitializer<Gen
 	}
 
 	@Override
-	public void initialize(GenericApplicationContext context) {
+	public void initialize(ConfigurableApplicationContext context) {
 		ConfigurableEnvironment environment = context.getEnvironment();
 		TestEnvironment.prepare(environment, true);
 		MapPropertySource servers = new MapPropertySource("gossipTestCluster", serverProperties(environment));
@@ -46,17 +48,17 @@ final class TestInstanceInitializer implements ApplicationContextInitializer<Gen
 			sources.addFirst(servers);
 		}
 		ConfigurationPropertySources.attach(environment);
-		context.registerBean("gossipOnLoopback", GossipClusterBuilderCustomizer.class,
-				() -> new Customizer(this.network, context.getBeanProvider(GossipProperties.class)));
+		ConfigurableListableBeanFactory beans = context.getBeanFactory();
+		beans.addBeanPostProcessor(new LoopbackSettings(this.network, beans.getBeanProvider(GossipProperties.class)));
 	}
 
 	private static Map<String, Object> serverProperties(Environment environment) {
 		Map<String, Object> properties = new HashMap<>(
 				Map.of("server.port", 0, "server.address", LoopbackNetwork.LOOPBACK, "spring.grpc.server.port", 0,
 						"spring.jmx.unique-names", true, "spring.application.admin.enabled", false));
-		String management = environment.getProperty(MANAGEMENT_PORT, "");
+		String management = port(environment, MANAGEMENT_PORT, "");
 		// A negative port turns that server off, and an empty one shares the main server
-		if (management.equals(environment.getProperty("server.port", "8080"))) {
+		if (!management.equals("0") && management.equals(port(environment, "server.port", "8080"))) {
 			properties.put(MANAGEMENT_PORT, "");
 		}
 		else if (!management.isEmpty() && !management.startsWith("-")) {
@@ -67,17 +69,33 @@ final class TestInstanceInitializer implements ApplicationContextInitializer<Gen
 	}
 
 	/**
-	 * Runs after the application's own customizers, so that those cannot reach another
-	 * host.
+	 * Unlike the environment, a binder accepts a variable that is not set.
 	 */
-	private record Customizer(LoopbackNetwork network,
-			ObjectProvider<GossipProperties> properties) implements GossipClusterBuilderCustomizer {
+	private static String port(Environment environment, String name, String defaultPort) {
+		return Binder.get(environment).bind(name, String.class).orElseGet(() -> defaultPort);
+	}
+
+	/**
+	 * Changes the builder after all of the application's customizers, whatever their
+	 * order.
+	 */
+	private record LoopbackSettings(LoopbackNetwork network,
+			ObjectProvider<GossipProperties> properties) implements BeanPostProcessor {
 
 		@Override
-		public void customize(GossipClusterBuilder builder) {
-			this.network.configure(builder, this.properties);
-			// A configured name would be the same on all instances
-			builder.nodeName(null).advertisedHost(null).advertisedPort(null);
+		public Object postProcessAfterInitialization(Object bean, String name) {
+			if (bean instanceof GossipClusterBuilder builder) {
+				this.network.configure(builder, this.properties);
+				// A configured name would be the same on all instances
+				builder.nodeName(null).advertisedHost(null).advertisedPort(null);
+			}
+			else if (bean instanceof GossipProperties configured) {
+				// The instances would send their requests to these addresses
+				configured.setAdvertisedHost(null);
+				configured.getDiscovery().setHost(null);
+				configured.getDiscovery().setPort(null);
+			}
+			return bean;
 		}
 
 	}

@@ -14,15 +14,22 @@ import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.leader.GossipLeaderAutoConfiguration;
 import io.macula.gossip.leader.LeaderOnly;
+import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.CommandLineRunner;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.util.Assert;
 
@@ -78,6 +85,52 @@ class GossipTestClusterTests {
 	}
 
 	@Test
+	void customizerAndPublicAddressShouldNotLeadOffTheTestsNetwork() {
+		Supplier<SpringApplicationBuilder> application = () -> new SpringApplicationBuilder(Web.class).properties(
+				"server.port=${UNSET_PORT}", "macula.gossip.advertised-host=192.0.2.1",
+				"macula.gossip.discovery.host=orders.example", "macula.gossip.discovery.port=443");
+		try (GossipTestCluster cluster = GossipTestCluster.start(1, application)) {
+			GossipClusterService service = cluster.beans(GossipClusterService.class).get(0);
+			assertThat(service.getStatus().group().getPort()).isNotEqualTo(Web.PORT);
+			assertThat(service.getTrustedNodes().get(0).metadata()).containsEntry("http.host", "127.0.0.1")
+				.containsEntry("http.port",
+						cluster.instances().get(0).getEnvironment().getProperty("local.server.port"));
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0, 0, 0", "8443, 8443, ''", "80, ${UNSET_PORT}, 0", "80, -1, -1" })
+	void managementServerShouldBeSeparateIfItIsInProduction(String server, String management, String expected) {
+		try (GossipTestCluster cluster = GossipTestCluster.start(1, () -> new SpringApplicationBuilder(Plain.class)
+			.properties(QUICK[0], "server.port=" + server, "management.server.port=" + management))) {
+			assertThat(cluster.instances().get(0).getEnvironment().getProperty("management.server.port"))
+				.isEqualTo(expected);
+		}
+	}
+
+	@Test
+	void nodeOfAParentContextShouldStayOnLoopbackAndEndWithItsInstance() {
+		GossipClusterService service;
+		try (GossipTestCluster cluster = GossipTestCluster.start(2,
+				() -> new SpringApplicationBuilder(Plain.class).child(Object.class), QUICK[0],
+				"macula.gossip.interfaces=127.0.0.1")) {
+			service = cluster.beans(GossipClusterService.class).get(0);
+			assertThat(service.getStatus().group().getPort()).isNotEqualTo(45892);
+			cluster.crash(cluster.instances().get(1));
+		}
+		assertThat(service.isRunning()).isFalse();
+	}
+
+	@Test
+	void withTwoApplicationsShouldAwaitTheLeaderOfTheOldestInstance() {
+		try (GossipTestCluster cluster = GossipTestCluster.start(1, Orders.class, QUICK)) {
+			ConfigurableApplicationContext billing = cluster.addInstance("spring.application.name=billing");
+			Awaitility.await().until(billing.getBean(Leadership.class)::isLeader);
+			assertThat(cluster.awaitLeader()).isSameAs(cluster.instances().get(0));
+		}
+	}
+
+	@Test
 	void whenAnInstanceFailsToStartShouldCloseTheEarlierOnes() {
 		List<ConfigurableApplicationContext> started = new ArrayList<>();
 		assertThatIllegalStateException().isThrownBy(() -> GossipTestCluster.start(2,
@@ -104,6 +157,19 @@ class GossipTestClusterTests {
 
 	@ImportAutoConfiguration(GossipAutoConfiguration.class)
 	static class Plain {
+
+	}
+
+	@EnableAutoConfiguration
+	static class Web {
+
+		static final int PORT = 45999;
+
+		@Bean
+		@Order(Ordered.LOWEST_PRECEDENCE)
+		GossipClusterBuilderCustomizer productionPort() {
+			return (builder) -> builder.port(PORT);
+		}
 
 	}
 

@@ -81,6 +81,13 @@ public final class TestEnvironment {
 		}
 	}
 
+	/**
+	 * Return whether a test's node runs in memory or on loopback.
+	 */
+	public static boolean hasTestNetwork(Environment environment) {
+		return isTest(environment) && of(environment).testNetwork;
+	}
+
 	public static boolean isTest(Environment environment) {
 		return environment instanceof ConfigurableEnvironment configurable
 				&& configurable.getPropertySources().contains(NAME);

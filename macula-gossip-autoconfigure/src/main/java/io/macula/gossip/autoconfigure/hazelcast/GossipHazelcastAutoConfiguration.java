@@ -10,6 +10,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
+import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.autoconfigure.check.OpenClusterCheck;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
@@ -87,7 +88,8 @@ public final class GossipHazelcastAutoConfiguration {
 			OpenClusterCheck.add(cluster, environment, "hazelcast.enabled",
 					() -> Optional.of("Each machine would found its own Hazelcast cluster."));
 			return new HazelcastJoin(cluster, earlyStart::startCluster,
-					Standalone.isActive(cluster) ? Duration.ZERO : properties.getInterval().multipliedBy(2));
+					Standalone.isActive(cluster) ? Duration.ZERO : properties.getInterval().multipliedBy(2),
+					TestEnvironment.hasTestNetwork(environment));
 		}
 
 		/**

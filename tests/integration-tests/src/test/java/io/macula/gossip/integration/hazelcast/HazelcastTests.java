@@ -17,6 +17,7 @@ import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.integration.fixture.Cluster;
+import io.macula.gossip.test.GossipTestCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -137,6 +138,22 @@ class HazelcastTests {
 			assertThat(member.getCluster().getMembers()).hasSize(2);
 			assertThat(member.getConfig().getProperty("hazelcast.shutdownhook.enabled")).isEqualTo("false");
 		});
+	}
+
+	@Test
+	void membersOfATestClusterShouldStayOnLoopback() throws Exception {
+		String file = file(
+				"network: { public-address: 192.0.2.1, interfaces: { enabled: true, interfaces: [192.0.2.*] } }");
+		try (GossipTestCluster instances = GossipTestCluster.start(2, Application.class, ENABLED, file,
+				"spring.application.name=orders", "spring.main.web-application-type=none",
+				"macula.gossip.interval=300ms")) {
+			HazelcastInstance member = instances.beans(HazelcastInstance.class).get(0);
+			Awaitility.await()
+				.untilAsserted(() -> assertThat(member.getCluster().getMembers())
+					.extracting((each) -> each.getAddress().getHost())
+					.containsExactly("127.0.0.1", "127.0.0.1"));
+			assertThat(member.getConfig().getProperties()).containsEntry("hazelcast.socket.bind.any", "false");
+		}
 	}
 
 	@Test
