@@ -333,6 +333,10 @@
 									<artifactId>spring-boot-webflux</artifactId>
 								</artifactItem>
 								<artifactItem>
+									<groupId>org.springframework.boot</groupId>
+									<artifactId>spring-boot-grpc-server</artifactId>
+								</artifactItem>
+								<artifactItem>
 									<groupId>org.springframework.cloud</groupId>
 									<artifactId>spring-cloud-consul-discovery</artifactId>
 								</artifactItem>
