@@ -228,7 +228,7 @@
 					</includes>
 					<includesFile>${contract.slice}</includesFile>
 					<!-- These tests often wait, and each has its own network -->
-					<forkCount>2</forkCount>
+					<forkCount>3</forkCount>
 				</configuration>
 			</plugin>
 			<plugin>
