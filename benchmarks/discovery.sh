@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Compares service discovery with Eureka in a rolling restart and after SIGKILL. All processes run
 # in a network namespace that has only the loopback interface. An unknown option prints the usage.
+# --start-up needs .ci/baseline.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # Maven does not remove the jars of earlier dependency versions

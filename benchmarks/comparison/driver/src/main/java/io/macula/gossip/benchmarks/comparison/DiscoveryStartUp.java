@@ -5,12 +5,17 @@ import java.util.List;
 
 /**
  * Measures the start-up of a Spring Cloud application without a discovery client, with
- * the starter, and with Eureka's client and a running registry.
+ * the starter or its baseline, and with Eureka's client and a running registry.
  */
 final class DiscoveryStartUp {
 
 	private static final DiscoverySystem NONE = new DiscoverySystem("none", "no discovery client", 0,
 			() -> ClassPath.of("discovery").without((jar) -> jar.startsWith("macula-gossip")), List.of(), List.of());
+
+	private static final DiscoverySystem BASELINE = new DiscoverySystem("baseline", "baseline", 0,
+			() -> ClassPath.of("discovery").withBaseline(), DiscoverySystem.OURS_ENCRYPTED.properties(), List.of());
+
+	private static final String LEADER = "-Dmacula.gossip.leader.enabled=true";
 
 	private DiscoveryStartUp() {
 	}
@@ -19,8 +24,8 @@ final class DiscoveryStartUp {
 		List<Kind> kinds = List.of(new Kind(NONE.title(), orders(NONE)),
 				new Kind("ours, standalone", orders(DiscoverySystem.OURS_ENCRYPTED, "-Dmacula.gossip.standalone=true")),
 				new Kind("ours, encrypted", orders(DiscoverySystem.OURS_ENCRYPTED)),
-				new Kind("ours, encrypted, with a leader",
-						orders(DiscoverySystem.OURS_ENCRYPTED, "-Dmacula.gossip.leader.enabled=true")),
+				new Kind("ours, encrypted, with a leader", orders(DiscoverySystem.OURS_ENCRYPTED, LEADER)),
+				new Kind("baseline, encrypted, with a leader", orders(BASELINE, LEADER)),
 				new Kind("Eureka's client", orders(DiscoverySystem.EUREKA)),
 				new Kind(NONE.title() + ", with CDS", new ClassArchive(orders(NONE))),
 				new Kind("ours, encrypted, with CDS", new ClassArchive(orders(DiscoverySystem.OURS_ENCRYPTED))));

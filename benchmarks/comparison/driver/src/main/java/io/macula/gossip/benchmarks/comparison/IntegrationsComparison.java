@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleBiFunction;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -71,43 +71,37 @@ public final class IntegrationsComparison {
 	}
 
 	private void events() throws IOException, InterruptedException {
-		Table table = new Table("System", "Median latency (us)", "After 10 s of silence (us)",
-				"First 10,000 events (ms)", "Events/s", "Largest heap (MB)", "After ten times the events (MB)");
-		for (String system : List.of("ours", "redis", "hazelcast", "ours-tls", "redis-tls")) {
-			// Redis with TLS is several times slower
-			int count = this.brief ? 2000 : (system.equals("redis-tls") ? 20_000 : 200_000);
-			if (system.startsWith("redis")) {
-				startRedis(system.endsWith("-tls"));
-			}
-			List<NodeProcess> nodes = startNodes("EventNode", NODES, system);
-			for (NodeProcess node : nodes) {
-				node.require("ready");
-			}
-			NodeProcess publisher = nodes.get(0);
-			double first = 10_000 * 1e3 / Double.parseDouble(publisher.ask("rate 10000"));
-			// This run warms up the JVMs
-			publisher.ask("rate " + count);
-			double heap = largestHeap(nodes);
-			double[] rates = new double[this.brief ? 1 : 9];
-			for (int i = 0; i < rates.length; i++) {
-				rates[i] = Double.parseDouble(publisher.ask("rate " + count));
-			}
-			double laterHeap = largestHeap(nodes);
-			publisher.ask("pace " + (this.brief ? 1000 : 5000));
-			double latency = medianLatency(nodes);
-			publisher.ask(this.brief ? "rare 1 1" : "rare 5 10");
-			table.row(system, latency, medianLatency(nodes), first, median(rates), heap, laterHeap);
-			stopAll();
-		}
+		Table table = new Table("System", "First 10,000 events (ms)", "Events/s, up to 2 million", "Largest heap (MB)",
+				"Events/s, warm", "Median latency (us)", "After 10 s of silence (us)");
+		events(table, List.of("ours", "redis", "hazelcast"));
+		events(table, List.of("ours-tls", "redis-tls"));
 	}
 
-	private static double medianLatency(List<NodeProcess> nodes) throws IOException, InterruptedException {
-		DoubleStream.Builder latencies = DoubleStream.builder();
-		for (NodeProcess receiver : nodes.subList(1, nodes.size())) {
-			Stream.of(receiver.ask("latencies").split(","))
-				.forEach((nanos) -> latencies.add(Long.parseLong(nanos) / 1e3));
+	/**
+	 * Each system warms up alone, because its compilers would slow the others down. Then
+	 * they take turns, so that a change in the machine's speed affects all.
+	 */
+	private void events(Table table, List<String> systems) throws IOException, InterruptedException {
+		startRedis(systems.contains("redis-tls"));
+		List<EventCluster> clusters = new ArrayList<>();
+		for (String system : systems) {
+			// Redis with TLS is several times slower
+			int count = this.brief ? 2000 : (system.equals("redis-tls") ? 20_000 : 200_000);
+			clusters.add(new EventCluster(system, startNodes("EventNode", NODES, system), count, this.brief ? 1 : 9));
 		}
-		return median(latencies.build().toArray());
+		for (int turn = 0; turn < (this.brief ? 1 : 9); turn++) {
+			for (EventCluster cluster : clusters) {
+				cluster.measureWarm();
+			}
+		}
+		for (int turn = 0; turn < (this.brief ? 1 : 5); turn++) {
+			TimeUnit.SECONDS.sleep(this.brief ? 0 : 10);
+			for (EventCluster cluster : clusters) {
+				cluster.measureOneEvent();
+			}
+		}
+		clusters.forEach((cluster) -> cluster.addRow(table));
+		stopAll();
 	}
 
 	/**
@@ -308,14 +302,6 @@ public final class IntegrationsComparison {
 	private void stopAll() {
 		this.processes.forEach(NodeProcess::close);
 		this.processes.clear();
-	}
-
-	private static double largestHeap(List<NodeProcess> nodes) throws IOException, InterruptedException {
-		long largest = 0;
-		for (NodeProcess node : nodes) {
-			largest = Math.max(largest, Long.parseLong(node.ask("heap")));
-		}
-		return largest / 1024.0 / 1024.0;
 	}
 
 	private static double median(double[] values) {

@@ -29,9 +29,9 @@ final class LeaderChange {
 		Table table = new Table("Version", "Crash detected by all (ms)", "Successor is leader (ms)", "Ratio",
 				"Orderly handover (ms)");
 		for (Version version : List.of(current, baseline)) {
-			double detection = median(version.detection);
-			double failover = median(version.failover);
-			table.row(version.name, detection, failover, failover / detection, median(version.handover));
+			double detection = Samples.median(version.detection);
+			double failover = Samples.median(version.failover);
+			table.row(version.name, detection, failover, failover / detection, Samples.median(version.handover));
 		}
 	}
 
@@ -62,10 +62,6 @@ final class LeaderChange {
 			}
 		}
 		started.forEach(NodeProcess::close);
-	}
-
-	private static double median(List<Double> values) {
-		return Samples.median(Samples.sorted(values.stream().mapToDouble(Double::doubleValue).toArray()));
 	}
 
 	/**

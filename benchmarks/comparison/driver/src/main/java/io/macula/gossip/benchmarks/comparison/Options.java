@@ -26,7 +26,7 @@ record Options(Map<String, String> values) {
 
 	static final String USAGE = """
 			Options (times are in seconds):
-			  --only KEYS         comma-separated systems to measure; default: all
+			  --only KEYS         comma-separated systems to measure; default: all but baseline
 			  --nodes N           nodes that start together; default: 5
 			  --rounds N          rounds of join, orderly stop and crash; default: 5
 			  --bound TIME        timeout for a join, after which the system fails; default: 120

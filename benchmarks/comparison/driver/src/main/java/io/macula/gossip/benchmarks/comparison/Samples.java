@@ -71,6 +71,10 @@ final class Samples {
 		return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
 	}
 
+	static double median(List<Double> values) {
+		return median(values.stream().mapToDouble(Double::doubleValue).sorted().toArray());
+	}
+
 	static double[] sorted(double... values) {
 		double[] sorted = values.clone();
 		Arrays.sort(sorted);

@@ -29,6 +29,10 @@ final class Systems {
 		systems.add(java("hazelcast", "Hazelcast", "hazelcast.HazelcastNode"));
 		systems.add(java("scalecube", "ScaleCube Cluster", "scalecube.ScaleCubeNode"));
 		systems.add(java("pekko", "Pekko Cluster", "pekko.PekkoNode"));
+		if (options.only().contains("baseline")) {
+			systems.add(new ComparedSystem("baseline", "baseline, in Spring Boot, with a secret",
+					nodeWithASecret().withBaseline()));
+		}
 		if (options.has("--consul")) {
 			systems.add(ConsulAgent.system(options.path("--consul"), directory));
 		}
@@ -55,8 +59,11 @@ final class Systems {
 	}
 
 	static ComparedSystem oursWithASecret() {
-		return new ComparedSystem("ours-secret", "ours, in Spring Boot, with a secret",
-				JavaProgram.of("boot", "boot.BootNode").withJvmOptions("-Dmacula.gossip.secret=comparison"));
+		return new ComparedSystem("ours-secret", "ours, in Spring Boot, with a secret", nodeWithASecret());
+	}
+
+	private static JavaProgram nodeWithASecret() {
+		return JavaProgram.of("boot", "boot.BootNode").withJvmOptions("-Dmacula.gossip.secret=comparison");
 	}
 
 	static ComparedSystem jgroupsInBoot() {

@@ -93,7 +93,7 @@ public class EventNode {
 			NodeProgram.say(words[0] + " " + switch (words[0]) {
 				case "rate" -> node.rate(publisher, Integer.parseInt(words[1]));
 				case "pace" -> node.pace(publisher, Integer.parseInt(words[1]));
-				case "rare" -> rare(publisher, Integer.parseInt(words[1]), Integer.parseInt(words[2]));
+				case "one" -> one(publisher);
 				case "latencies" -> node.latencies();
 				default -> NodeProgram.usedHeap();
 			});
@@ -204,15 +204,12 @@ public class EventNode {
 	}
 
 	/**
-	 * Publish timed events, each after a silence. They are too few to be acknowledged.
+	 * Publish one timed event. It is not acknowledged, so wait for a second.
 	 */
-	private static int rare(Consumer<Tick> publisher, int count, int silenceSeconds) {
-		for (int i = 0; i < count; i++) {
-			LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(silenceSeconds));
-			publisher.accept(new Tick(System.nanoTime(), true, PADDING));
-		}
+	private static int one(Consumer<Tick> publisher) {
+		publisher.accept(new Tick(System.nanoTime(), true, PADDING));
 		LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
-		return count;
+		return 1;
 	}
 
 	private void awaitAcknowledgements(int[] acknowledged, int wanted) throws IOException {
