@@ -37,10 +37,8 @@ final class InstanceCalls<T> {
 	static <T> CompletableFuture<CallResults<T>> start(GossipClusterService service, String application, String process,
 			@Nullable Object request, ParameterizedTypeReference<T> type, Duration timeout) {
 		Assert.hasText(application, "'application' must not be empty");
-		Function<Duration, CompletableFuture<CallResults<T>>> call = (left) -> callNow(service, application, process,
-				request, type, left);
-		return (service.getMessenger() instanceof JoinDelay delay)
-				? delay.afterJoining(service::isJoining, timeout, call) : call.apply(timeout);
+		return JoiningCalls.afterJoining(service, timeout,
+				(left) -> callNow(service, application, process, request, type, left));
 	}
 
 	private static <T> CompletableFuture<CallResults<T>> callNow(GossipClusterService service, String application,

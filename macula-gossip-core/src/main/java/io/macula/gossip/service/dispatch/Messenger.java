@@ -6,15 +6,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
 
 import io.macula.gossip.CallException;
+import io.macula.gossip.DelayedCallThreads;
 import io.macula.gossip.GossipMessageHandler;
 import io.macula.gossip.GossipMessenger;
-import io.macula.gossip.JoinDelay;
 import io.macula.gossip.MessageStatistics;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.OwnedThreads;
+import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.distribution.Message;
 import io.macula.gossip.distribution.NodeLink;
@@ -35,7 +37,7 @@ import org.springframework.core.ParameterizedTypeReference;
  * Sends messages over the links of the current session, and keeps handlers registered
  * across sessions. Thread-safe.
  */
-public final class Messenger implements GossipMessenger, ProcessDirectory, JoinDelay {
+public final class Messenger implements GossipMessenger, ProcessDirectory, DelayedCallThreads {
 
 	private final String cluster;
 
@@ -47,7 +49,7 @@ public final class Messenger implements GossipMessenger, ProcessDirectory, JoinD
 
 	private final ServiceInternals internals;
 
-	private final JoiningCalls joiningCalls;
+	private final Executor delayedCalls;
 
 	private final Map<String, RegisteredHandler> handlers = new HashMap<>();
 
@@ -70,13 +72,15 @@ public final class Messenger implements GossipMessenger, ProcessDirectory, JoinD
 		this.cluster = cluster;
 		this.codec = codec;
 		this.observer = observer;
-		this.joiningCalls = new JoiningCalls(cluster);
+		ThreadPoolExecutor threads = new OwnedThreads().elastic("gossip-" + cluster + "-call-all");
+		// They are needed only once for each start, and none must outlive a stop
+		OwnedThreads.release(threads);
+		this.delayedCalls = new RetryingExecutor(threads);
 	}
 
 	@Override
-	public <T> CompletableFuture<T> afterJoining(BooleanSupplier joining, Duration timeout,
-			Function<Duration, CompletableFuture<T>> call) {
-		return this.joiningCalls.afterJoining(joining, timeout, call);
+	public Executor delayedCallExecutor() {
+		return this.delayedCalls;
 	}
 
 	@Override

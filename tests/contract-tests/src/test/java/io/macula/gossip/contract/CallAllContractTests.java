@@ -14,6 +14,7 @@ import io.macula.gossip.CallException.Reason;
 import io.macula.gossip.CallResults;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipHandler;
+import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.service.ServiceHooks;
@@ -68,13 +69,12 @@ class CallAllContractTests {
 		GossipClusterService stuck = start(ORDERS, "usage=stuck");
 		start("spring.application.name=billing", "usage=100");
 		other.setReady(false);
-		assertThat(self.callAll("ORDERS", "usage", "today", Usage.class, Duration.ofSeconds(5))).succeedsWithin(TIMEOUT)
-			.satisfies((results) -> {
-				assertThat(results.responses())
-					.isEqualTo(Map.of(self.getNodeName(), new Usage(1), other.getNodeName(), new Usage(2)));
-				assertThat(reasons(results)).isEqualTo(
-						Map.of(failing.getNodeName(), Reason.HANDLER_FAILED, stuck.getNodeName(), Reason.TIMED_OUT));
-			});
+		CallResults<Usage> results = await(
+				self.callAll("ORDERS", "usage", "today", Usage.class, Duration.ofSeconds(5)));
+		assertThat(results.responses())
+			.isEqualTo(Map.of(self.getNodeName(), new Usage(1), other.getNodeName(), new Usage(2)));
+		assertThat(reasons(results.failures()))
+			.isEqualTo(Map.of(failing.getNodeName(), Reason.HANDLER_FAILED, stuck.getNodeName(), Reason.TIMED_OUT));
 	}
 
 	@Test
@@ -85,22 +85,20 @@ class CallAllContractTests {
 		CompletableFuture<CallResults<Usage>> call = self.callAll("orders", "usage", "today", Usage.class,
 				Duration.ofHours(1));
 		ServiceHooks.crash(crashing);
-		CallResults<Usage> results = call.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+		CallResults<Usage> results = await(call);
 		assertThat(results.responses()).containsOnlyKeys(self.getNodeName());
 		assertThat(results.failures()).containsOnlyKeys(crashing.getNodeName());
 	}
 
-	@ParameterizedTest(name = "through a decorator that lacks the method: {0}")
-	@ValueSource(booleans = { false, true })
-	void joiningNodeShouldAlsoCallTheInstanceThatItFindsLate(boolean decorated) {
+	@ParameterizedTest(name = "decorated: {0}")
+	@ValueSource(strings = { "nothing", "service", "messenger" })
+	void joiningNodeShouldAlsoCallTheInstanceThatItFindsLate(String decorated) {
 		start(ORDERS, "usage=1", "macula.gossip.interval=30s");
 		GossipClusterService self = start(ORDERS, "usage=2", "macula.gossip.interval=30s");
-		CompletableFuture<CallResults<Usage>> call = (decorated ? decorate(self) : self).callAll("orders", "usage",
-				"today", Usage.class, Duration.ofSeconds(20));
+		CompletableFuture<CallResults<Usage>> call = decorate(self, decorated).callAll("orders", "usage", "today",
+				Usage.class, Duration.ofSeconds(20));
 		start(ORDERS, "usage=3", "macula.gossip.interval=30s");
-		assertThat(call).succeedsWithin(TIMEOUT)
-			.satisfies((results) -> assertThat(results.responses().values()).containsExactly(new Usage(1), new Usage(2),
-					new Usage(3)));
+		assertThat(await(call).responses().values()).containsExactly(new Usage(1), new Usage(2), new Usage(3));
 	}
 
 	@Test
@@ -141,7 +139,7 @@ class CallAllContractTests {
 				}, TIMEOUT)
 				.join();
 			assertThat(results.responses().values()).containsExactly(List.of(new Usage(2)), List.of(new Usage(1)));
-			assertThat(reasons(results)).isEqualTo(Map.of(lacking.name(), Reason.NO_PROCESS));
+			assertThat(reasons(results.failures())).isEqualTo(Map.of(lacking.name(), Reason.NO_PROCESS));
 		}
 	}
 
@@ -161,21 +159,33 @@ class CallAllContractTests {
 			});
 	}
 
-	private GossipClusterService decorate(GossipClusterService service) {
-		return (GossipClusterService) Proxy.newProxyInstance(getClass().getClassLoader(),
-				new Class<?>[] { GossipClusterService.class },
-				(proxy, method, arguments) -> method.isDefault()
-						? InvocationHandler.invokeDefault(proxy, method, arguments)
-						: method.invoke(service, arguments));
+	private GossipClusterService decorate(GossipClusterService service, String part) {
+		return part.equals("nothing") ? service : decorator(GossipClusterService.class, service, part);
+	}
+
+	/**
+	 * Create a decorator that overrides no default method.
+	 */
+	private <T> T decorator(Class<T> type, Object target, String part) {
+		return type.cast(Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { type },
+				(proxy, method, arguments) -> {
+					Object result = method.isDefault() ? InvocationHandler.invokeDefault(proxy, method, arguments)
+							: method.invoke(target, arguments);
+					return (part.equals("messenger") && result instanceof GossipMessenger)
+							? decorator(GossipMessenger.class, result, part) : result;
+				}));
+	}
+
+	private static <T> T await(CompletableFuture<T> call) {
+		return call.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
 	}
 
 	private GossipClusterService start(String... properties) {
 		return Cluster.service(this.cluster.start(Counter.class, properties));
 	}
 
-	private static Map<NodeName, Reason> reasons(CallResults<?> results) {
-		return results.failures()
-			.entrySet()
+	private static Map<NodeName, Reason> reasons(Map<NodeName, CallException> failures) {
+		return failures.entrySet()
 			.stream()
 			.collect(Collectors.toMap(Map.Entry::getKey, (failure) -> failure.getValue().getReason()));
 	}
