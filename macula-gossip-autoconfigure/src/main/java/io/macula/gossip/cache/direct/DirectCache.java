@@ -48,14 +48,21 @@ final class DirectCache extends GuardedCache {
 			change(key, value, annotated);
 		}
 		else if (last != null && last.isContinuedBy(key, value)) {
-			store().put(key, value, originOf(last));
+			store().putLoaded(key, value, originOf(last));
 		}
 		else if (!this.evictions.sendsPuts(store())) {
 			// Its value may be the only copy, so only this thread's own miss counts
-			fill(key, value, (last != null && last.isUnfilled(key) && match != null) ? originOf(last) : now(), last);
+			if (last != null && last.isUnfilled(key) && match != null) {
+				store().putLoaded(key, value, originOf(last));
+			}
+			else {
+				store().put(key, value, now());
+			}
+			filled(key, value, last);
 		}
 		else if (match != null && match.fill()) {
-			fill(key, value, match.origin(), last);
+			store().putLoaded(key, value, originOf(match, key, last));
+			filled(key, value, last);
 		}
 		else if (last != null && last.isUnfilled(key)) {
 			// A very slow load, or one whose miss another thread's change has taken
@@ -76,12 +83,19 @@ final class DirectCache extends GuardedCache {
 				: new ValueOrigin(origin.position(), own.thread(), origin.transaction());
 	}
 
+	/**
+	 * Another thread's put may have taken this thread's miss, so that the match is a
+	 * later one.
+	 */
+	private static ValueOrigin originOf(Misses.Match match, Object key, @Nullable Miss last) {
+		return (last != null && last.isUnfilled(key)) ? match.origin().and(last.origin()) : match.origin();
+	}
+
 	private ValueOrigin now() {
 		return ValueOrigin.ofThisThread(store().log().position());
 	}
 
-	private void fill(Object key, @Nullable Object value, ValueOrigin origin, @Nullable Miss last) {
-		store().put(key, value, origin);
+	private void filled(Object key, @Nullable Object value, @Nullable Miss last) {
 		if (last != null && last.isUnfilled(key)) {
 			last.fill(value).stream().filter(Miss.EarlyPut::outdated).forEach((put) -> store().drop(put.key()));
 		}
@@ -107,6 +121,7 @@ final class DirectCache extends GuardedCache {
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
 		Misses.Match match = this.misses.take(key);
 		Miss last = this.misses.last();
+		ValueOrigin matched = (match != null) ? originOf(match, key, last) : null;
 		ValueOrigin own = null;
 		if (last != null && last.isUnfilled(key)) {
 			own = originOf(last);
@@ -115,7 +130,7 @@ final class DirectCache extends GuardedCache {
 		if (match == null) {
 			return putIfAbsent(key, value, null);
 		}
-		return putIfAbsent(key, value, this.evictions.sendsPuts(store()) ? match.origin() : own);
+		return putIfAbsent(key, value, this.evictions.sendsPuts(store()) ? matched : own);
 	}
 
 	@Override

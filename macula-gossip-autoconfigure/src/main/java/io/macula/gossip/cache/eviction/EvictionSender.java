@@ -66,8 +66,8 @@ public final class EvictionSender {
 
 	/**
 	 * Send the eviction of an entry that has a new value here. After a transaction that
-	 * value is dropped if another change has removed it meanwhile, because a reader may
-	 * have loaded the old row in its place.
+	 * entry is dropped if another change or a load has followed, because it may then hold
+	 * the old row.
 	 * @param origin when the change began
 	 */
 	public void replaced(String cache, Object key, List<GuardedStore> stores, ValueOrigin origin,
@@ -115,7 +115,7 @@ public final class EvictionSender {
 	}
 
 	private void commit(GuardedStore store, Object key, ValueOrigin origin) {
-		if (store.markAndTest(key, origin).outdated()) {
+		if (!store.commit(key, origin)) {
 			drop(store, key);
 		}
 	}

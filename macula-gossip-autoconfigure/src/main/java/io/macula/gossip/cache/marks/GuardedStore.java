@@ -101,7 +101,7 @@ public final class GuardedStore {
 	public void fill(Object key, @Nullable Object value, ValueOrigin origin) {
 		Fills.Fill other = this.fills.of(key);
 		if (!isOutdated(key, origin) && (other == null || !other.isOutdated())) {
-			put(key, value, origin);
+			putLoaded(key, value, origin);
 		}
 	}
 
@@ -114,6 +114,14 @@ public final class GuardedStore {
 	}
 
 	/**
+	 * Like {@link #put}, for a value that was loaded after a miss.
+	 */
+	public void putLoaded(Object key, @Nullable Object value, ValueOrigin origin) {
+		this.marks.loading(key, ValueOrigin.NO_THREAD);
+		put(key, value, origin);
+	}
+
+	/**
 	 * Put a changed value, which outdates the loads in progress.
 	 */
 	public void replace(Object key, @Nullable Object value, ValueOrigin origin) {
@@ -123,10 +131,19 @@ public final class GuardedStore {
 	}
 
 	/**
+	 * Mark the end of a transaction that has put a changed value. Until then, a load
+	 * still read the old row.
+	 * @return whether no other change and no load can have replaced that value
+	 */
+	public boolean commit(Object key, ValueOrigin origin) {
+		return !markAndTest(key, origin).outdated() && !this.marks.reloadedSince(origin.position(), key);
+	}
+
+	/**
 	 * Mark a change, and find out whether another change of the key has come since its
 	 * origin.
 	 */
-	public Change markAndTest(Object key, ValueOrigin origin) {
+	private Change markAndTest(Object key, ValueOrigin origin) {
 		synchronized (this.log) {
 			boolean outdated = isOutdated(key, origin);
 			return new Change(this.log.changed(this.marks, key, origin.author()), outdated);
@@ -309,7 +326,7 @@ public final class GuardedStore {
 	 * @param position its position
 	 * @param outdated whether its key had changed since it began
 	 */
-	public record Change(long position, boolean outdated) {
+	private record Change(long position, boolean outdated) {
 	}
 
 }

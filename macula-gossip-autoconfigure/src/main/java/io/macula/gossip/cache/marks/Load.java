@@ -114,6 +114,8 @@ final class Load {
 	 */
 	void beginUnseen() {
 		Fills.Fill fill = join();
+		// An unseen load may be a hit, and the caller's own would read its change
+		this.store.marks().loading(this.key, this.loaded ? ValueOrigin.NO_THREAD : this.caller.getId());
 		if (!this.nonBlocking) {
 			fill.setBlocking();
 		}

@@ -43,6 +43,15 @@ public record ValueOrigin(long position, long thread, @Nullable ValueOrigin tran
 	}
 
 	/**
+	 * Return the origin of a value that may come from this one or another. A change that
+	 * outdates either outdates it.
+	 */
+	public ValueOrigin and(ValueOrigin other) {
+		return (other == this) ? this : new ValueOrigin(this.position, this.thread,
+				(this.transaction != null) ? this.transaction.and(other) : other);
+	}
+
+	/**
 	 * Return the id under which this work's put is marked, if it is made now.
 	 */
 	long author() {

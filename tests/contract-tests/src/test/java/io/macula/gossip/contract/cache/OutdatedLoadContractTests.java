@@ -157,6 +157,84 @@ class OutdatedLoadContractTests {
 	}
 
 	@ParameterizedTest
+	@MethodSource("reads")
+	void oldRowThatIsLoadedBeforeACachePutCommitsShouldNotBeKept(Subject subject, Read read) {
+		for (int id : List.of(0, 1)) {
+			int version = this.reader.inTransaction(Isolation.READ_COMMITTED, () -> {
+				int updated = putOfThisThread(subject, id);
+				expire(subject, id);
+				assertThat(CompletableFuture.supplyAsync(() -> this.reader.read(subject, read, id), Load.NEW_THREAD))
+					.succeedsWithin(VersionedInstance.TIMEOUT)
+					.isEqualTo(updated - 1);
+				return updated;
+			});
+			assertThat(this.reader.read(subject, read, id)).isEqualTo(version);
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource("reads")
+	void cachePutShouldBeKeptIfItsTransactionOnlyOverlapsHitsAndOtherLoads(Subject subject, Read read) {
+		clear(subject);
+		this.reader.read(subject, read, 0);
+		this.reader.inTransaction(Isolation.READ_COMMITTED, () -> {
+			putOfThisThread(subject, 0);
+			CompletableFuture.runAsync(() -> this.reader.read(subject, read, 1), Load.NEW_THREAD).join();
+			return this.reader.read(subject, read, 0);
+		});
+		assertThat(this.reader.read(subject, read, 0, Load.of(() -> -1))).isEqualTo(this.versions.read(0));
+	}
+
+	@ParameterizedTest
+	@MethodSource("unsynchronizedReads")
+	void outdatedLoadShouldNotPassForALaterOneAfterAnotherThreadsPut(Subject subject, Read read) {
+		List<String> stale = new ArrayList<>();
+		for (boolean direct : List.of(false, true)) {
+			clear(subject);
+			HeldLoad outdated = hold(subject, read, 1);
+			if (direct) {
+				this.reader.cache(subject).put(Versions.key(1), this.versions.update(1));
+			}
+			else {
+				putOfThisThread(subject, 1);
+			}
+			clear(subject);
+			try (HeldLoad later = hold(subject, read, 1)) {
+				outdated.close();
+				if (this.reader.read(subject, read, 1) != this.versions.read(1)) {
+					stale.add(direct ? "put" : "@CachePut");
+				}
+			}
+		}
+		assertThat(stale).as("the changes after which the entry was stale").isEmpty();
+	}
+
+	private int putOfThisThread(Subject subject, int id) {
+		return put(subject, id, Load.of(() -> this.versions.update(id)));
+	}
+
+	/**
+	 * Remove an entry as the store itself does, which is no change.
+	 */
+	@SuppressWarnings("unchecked")
+	private void expire(Subject subject, int id) {
+		Object store = this.reader.cache(subject).getNativeCache();
+		if (store instanceof javax.cache.Cache<?, ?> jcache) {
+			((javax.cache.Cache<Object, ?>) jcache).remove(Versions.key(id));
+		}
+		else {
+			entriesOf(store).remove(Versions.key(id));
+		}
+	}
+
+	private Map<?, ?> entriesOf(Object store) {
+		if (store instanceof com.github.benmanes.caffeine.cache.Cache<?, ?> caffeine) {
+			return caffeine.asMap();
+		}
+		return (store instanceof org.cache2k.Cache<?, ?> cache2k) ? cache2k.asMap() : (Map<?, ?>) store;
+	}
+
+	@ParameterizedTest
 	@MethodSource("reactiveStores")
 	void reactiveCachePutThatBeganBeforeAnEvictionShouldNotBeKept(Subject subject) {
 		assertFreshAfterEachChange(subject, Read.MONO, (id, change) -> {

@@ -85,7 +85,9 @@ class RandomReadsContractTests {
 		}
 		assertThat(CompletableFuture.allOf(threads)).succeedsWithin(VersionedInstance.TIMEOUT.multipliedBy(3));
 		assertThat(traffic.overlaps).as("concurrent loads of one key, with seed %d", this.seed).isEmpty();
-		assertThat(traffic.staleReads).as("stale reads, with seed %d", this.seed).isEmpty();
+		assertThat(traffic.staleReads)
+			.as("stale %s reads of %s, transactions: %s, with seed %d", read, subject, transactions, this.seed)
+			.isEmpty();
 		assertCaches(subject, read);
 	}
 
@@ -174,7 +176,11 @@ class RandomReadsContractTests {
 							new Load(() -> this.versions.update(id), pause));
 			int detaching = detachesLoads(way) ? 1 : 0;
 			this.detachingBegun.addAndGet(detaching);
-			int version = transaction ? writer.inTransaction(Isolation.READ_COMMITTED, change) : change.get();
+			int version = !transaction ? change.get() : writer.inTransaction(Isolation.READ_COMMITTED, () -> {
+				int uncommitted = change.get();
+				pause.run();
+				return uncommitted;
+			});
 			this.evicted.get(instance).accumulateAndGet(id, version, Math::max);
 			writer.flush();
 			this.evicted.get(1 - instance).accumulateAndGet(id, version, Math::max);
