@@ -155,7 +155,7 @@
 						<include>io/macula/gossip/service/*.java</include>
 					</sourceFileIncludes>
 					<sourceFileExcludes>
-						<exclude>**/JoinDelay.java</exclude>
+						<exclude>**/DelayedCallThreads.java</exclude>
 						<exclude>**/MaskedMetadata.java</exclude>
 						<exclude>**/service/DistinctClusters.java</exclude>
 						<exclude>**/service/ObservedMessages.java</exclude>
