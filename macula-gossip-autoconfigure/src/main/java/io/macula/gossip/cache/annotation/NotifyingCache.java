@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import io.macula.gossip.cache.eviction.CoveredCache;
 import io.macula.gossip.cache.eviction.EvictionSender;
 import io.macula.gossip.cache.eviction.ReactiveEvictions;
+import io.macula.gossip.cache.eviction.Replacement;
 import io.macula.gossip.cache.marks.GuardedStore;
 import io.macula.gossip.cache.marks.ValueOrigin;
 import org.jspecify.annotations.Nullable;
@@ -70,8 +71,9 @@ final class NotifyingCache implements Cache {
 
 	@Override
 	public void put(Object key, @Nullable Object value) {
+		Replacement put = Replacement.begin(this.store, key, this.origin, this.reactive != null);
 		this.target.put(key, value);
-		this.sender.replaced(getName(), key, List.of(this.store), this.origin, this.reactive);
+		this.sender.replaced(getName(), key, List.of(put), this.reactive);
 	}
 
 	@Override

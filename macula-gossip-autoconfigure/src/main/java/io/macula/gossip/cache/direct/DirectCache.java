@@ -2,6 +2,7 @@ package io.macula.gossip.cache.direct;
 
 import java.util.function.BooleanSupplier;
 
+import io.macula.gossip.cache.eviction.Replacement;
 import io.macula.gossip.cache.marks.GuardedCache;
 import io.macula.gossip.cache.marks.GuardedStore;
 import io.macula.gossip.cache.marks.ValueOrigin;
@@ -103,8 +104,13 @@ final class DirectCache extends GuardedCache {
 
 	private void change(Object key, @Nullable Object value, ValueOrigin origin) {
 		this.misses.forgetLast();
+		replace(key, value, origin, null);
+	}
+
+	private void replace(Object key, @Nullable Object value, ValueOrigin origin, @Nullable BooleanSupplier fill) {
+		Replacement put = Replacement.begin(store(), key, origin, false);
 		store().replace(key, value, origin);
-		this.evictions.replaced(store(), key, origin, null);
+		this.evictions.replaced(put, fill);
 	}
 
 	private void changeUnlessPartOfAFill(Object key, @Nullable Object value, ValueOrigin origin, @Nullable Miss last) {
@@ -113,8 +119,7 @@ final class DirectCache extends GuardedCache {
 			change(key, value, origin);
 			return;
 		}
-		store().replace(key, value, origin);
-		this.evictions.replaced(store(), key, origin, early.fill()::get);
+		replace(key, value, origin, early.fill()::get);
 	}
 
 	@Override

@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.macula.gossip.cache.eviction.BroadcastCaches;
+import io.macula.gossip.cache.eviction.Replacement;
 import io.macula.gossip.cache.marks.ChangeLog;
 import io.macula.gossip.cache.marks.GuardedStore;
-import io.macula.gossip.cache.marks.ValueOrigin;
 import io.macula.gossip.cache.store.CacheWrapper;
 import io.macula.gossip.cache.store.LocalChanges;
 import org.jspecify.annotations.Nullable;
@@ -63,13 +63,13 @@ final class DirectEvictions {
 	 * Send a changed value's eviction.
 	 * @param fill tells whether the put has turned out to be a fill, if it still can
 	 */
-	void replaced(GuardedStore store, Object key, ValueOrigin origin, @Nullable BooleanSupplier fill) {
+	void replaced(Replacement put, @Nullable BooleanSupplier fill) {
 		whenOpen((caches) -> {
 			if (fill != null) {
-				caches.sender().replacedUnless(store, key, origin, fill);
+				caches.sender().replacedUnless(put, fill);
 			}
 			else {
-				caches.sender().replaced(store.cache().getName(), key, List.of(store), origin, null);
+				caches.sender().replaced(put.store().cache().getName(), put.key(), List.of(put), null);
 			}
 		});
 	}

@@ -168,8 +168,11 @@ public final class BroadcastCaches implements BeanFactoryAware, SmartInitializin
 
 	void evictOnOthers(String cache, Object key) {
 		List<GuardedStore> stores = storesOf(named(cache));
+		// The position of the first mark. An earlier load is outdated or has ended.
+		ValueOrigin origin = ValueOrigin.ofThisThread(this.log.position() + 1);
+		List<Replacement> puts = stores.stream().map((store) -> Replacement.begin(store, key, origin, false)).toList();
 		stores.forEach((store) -> store.mark(key));
-		this.sender.replaced(cache, key, stores, ValueOrigin.ofThisThread(this.log.position()), null);
+		this.sender.replaced(cache, key, puts, null);
 	}
 
 	private List<GuardedStore> storesOf(List<Cache> caches) {

@@ -14,7 +14,6 @@ import io.macula.gossip.broadcast.order.Transactions;
 import io.macula.gossip.cache.key.KeyPattern;
 import io.macula.gossip.cache.key.UnreadableKeyException;
 import io.macula.gossip.cache.marks.GuardedStore;
-import io.macula.gossip.cache.marks.ValueOrigin;
 import io.macula.gossip.support.logging.LogText;
 import org.jspecify.annotations.Nullable;
 
@@ -66,27 +65,25 @@ public final class EvictionSender {
 
 	/**
 	 * Send the eviction of an entry that has a new value here. After a transaction that
-	 * entry is dropped if another change or a load has followed, because it may then hold
-	 * the old row.
-	 * @param origin when the change began
+	 * entry is dropped if it may hold the old row instead.
+	 * @param puts the put in each covered store
 	 */
-	public void replaced(String cache, Object key, List<GuardedStore> stores, ValueOrigin origin,
-			@Nullable ReactiveEvictions reactive) {
-		afterCompletion(cache, reactive, replacement(cache, key, stores, origin, reactive != null));
+	public void replaced(String cache, Object key, List<Replacement> puts, @Nullable ReactiveEvictions reactive) {
+		afterCompletion(cache, reactive, replacement(cache, key, puts, reactive != null));
 	}
 
 	/**
 	 * Like {@link #replaced}, for a put that the thread's next one may show to be a fill.
 	 * @param fill tells whether that has happened
 	 */
-	public void replacedUnless(GuardedStore store, Object key, ValueOrigin origin, BooleanSupplier fill) {
-		String cache = store.cache().getName();
+	public void replacedUnless(Replacement put, BooleanSupplier fill) {
+		String cache = put.store().cache().getName();
 		if (Transactions.isActive()) {
-			Runnable replacement = replacement(cache, key, List.of(store), origin, false);
+			Runnable replacement = replacement(cache, put.key(), List.of(put), false);
 			afterCompletion(cache, null, () -> runUnless(fill, replacement));
 			return;
 		}
-		Item item = item(cache, key);
+		Item item = item(cache, put.key());
 		if (this.order.hold(() -> runUnless(fill, () -> transmit(item)))) {
 			try {
 				this.timer.schedule(this.order::sendHeld, HOLD_MILLIS, TimeUnit.MILLISECONDS);
@@ -103,20 +100,19 @@ public final class EvictionSender {
 		}
 	}
 
-	private Runnable replacement(String cache, Object key, List<GuardedStore> stores, ValueOrigin origin,
-			boolean reactive) {
+	private Runnable replacement(String cache, Object key, List<Replacement> puts, boolean reactive) {
 		Item item = item(cache, key);
 		return () -> {
 			send(item);
 			if (reactive || Transactions.isCompleted()) {
-				stores.forEach((store) -> commit(store, key, origin));
+				puts.forEach(this::commit);
 			}
 		};
 	}
 
-	private void commit(GuardedStore store, Object key, ValueOrigin origin) {
-		if (!store.commit(key, origin)) {
-			drop(store, key);
+	private void commit(Replacement put) {
+		if (!put.commit()) {
+			drop(put.store(), put.key());
 		}
 	}
 

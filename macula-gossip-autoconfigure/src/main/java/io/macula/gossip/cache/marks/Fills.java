@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Fills {
 
+	/** The age of a late start that counts as older than every transaction. */
+	static final long ANY_AGE = -1;
+
 	private final Map<Object, Fill> fills = new ConcurrentHashMap<>();
 
 	/**
@@ -122,6 +125,8 @@ final class Fills {
 		/** Changes whenever the last member has to check the fill again. */
 		private int version;
 
+		private long oldestLateStart = Long.MAX_VALUE;
+
 		private boolean closed;
 
 		private Fill(Object key, long since) {
@@ -150,10 +155,16 @@ final class Fills {
 
 		/**
 		 * A member is about to store a value that is already outdated.
+		 * @param position the position that its value is from
 		 */
-		void startLate() {
+		synchronized void startLate(long position) {
+			this.oldestLateStart = Math.min(this.oldestLateStart, position);
 			outdate();
 			Fills.this.lateStarts.incrementAndGet();
+		}
+
+		synchronized boolean hasLateStartBefore(long position) {
+			return this.oldestLateStart < position;
 		}
 
 		/**

@@ -255,8 +255,11 @@ public abstract class GuardedCache implements Cache {
 			if (!load.prepare()) {
 				this.store.remove(key);
 			}
-			load.begin();
-			return this.store.write(key, () -> Optional.ofNullable(this.cache.putIfAbsent(key, value))).orElse(null);
+			load.beginToStore();
+			Optional<ValueWrapper> present = this.store.write(key,
+					() -> Optional.ofNullable(this.cache.putIfAbsent(key, value)));
+			this.store.noteLoad(key, present::isEmpty);
+			return present.orElse(null);
 		}
 		finally {
 			load.end();

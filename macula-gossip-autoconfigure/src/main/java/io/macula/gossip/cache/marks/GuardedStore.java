@@ -117,8 +117,26 @@ public final class GuardedStore {
 	 * Like {@link #put}, for a value that was loaded after a miss.
 	 */
 	public void putLoaded(Object key, @Nullable Object value, ValueOrigin origin) {
-		this.marks.loading(key, ValueOrigin.NO_THREAD);
+		noteLoad(key, () -> true);
 		put(key, value, origin);
+	}
+
+	/**
+	 * Notice the loads of a key, as long as the caller holds the result.
+	 */
+	public Reloads.Watch watch(Object key) {
+		return this.state.reloads().watch(key);
+	}
+
+	/**
+	 * Note a load, before its fill ends.
+	 * @param loads tells whether there is one, and is asked only for a watched key
+	 */
+	void noteLoad(Object key, BooleanSupplier loads) {
+		Reloads.Watch watch = this.state.reloads().of(key);
+		if (watch != null && loads.getAsBoolean()) {
+			watch.load(this.log.position());
+		}
 	}
 
 	/**
@@ -126,24 +144,19 @@ public final class GuardedStore {
 	 */
 	public void replace(Object key, @Nullable Object value, ValueOrigin origin) {
 		Change change = markAndTest(key, origin);
+		Reloads.Watch watch = this.state.reloads().of(key);
+		if (watch != null) {
+			watch.put(change.position());
+		}
 		put(key, value, change.position(),
 				() -> change.outdated() || this.marks.changedSince(change.position(), key, ValueOrigin.NO_THREAD));
-	}
-
-	/**
-	 * Mark the end of a transaction that has put a changed value. Until then, a load
-	 * still read the old row.
-	 * @return whether no other change and no load can have replaced that value
-	 */
-	public boolean commit(Object key, ValueOrigin origin) {
-		return !markAndTest(key, origin).outdated() && !this.marks.reloadedSince(origin.position(), key);
 	}
 
 	/**
 	 * Mark a change, and find out whether another change of the key has come since its
 	 * origin.
 	 */
-	private Change markAndTest(Object key, ValueOrigin origin) {
+	public Change markAndTest(Object key, ValueOrigin origin) {
 		synchronized (this.log) {
 			boolean outdated = isOutdated(key, origin);
 			return new Change(this.log.changed(this.marks, key, origin.author()), outdated);
@@ -155,7 +168,7 @@ public final class GuardedStore {
 		try {
 			// After joining, so that a change either shows here or finds the fill
 			if (outdated.getAsBoolean()) {
-				fill.startLate();
+				fill.startLate(Fills.ANY_AGE);
 			}
 			long pending = this.marks.pending(key);
 			write(key, () -> {
@@ -326,7 +339,7 @@ public final class GuardedStore {
 	 * @param position its position
 	 * @param outdated whether its key had changed since it began
 	 */
-	private record Change(long position, boolean outdated) {
+	public record Change(long position, boolean outdated) {
 	}
 
 }

@@ -29,6 +29,9 @@ final class Load {
 
 	private boolean loaded;
 
+	/** Whether this is a late start that may have got another member's value. */
+	private boolean late;
+
 	private boolean nonBlocking;
 
 	Load(GuardedStore store, Object key, @Nullable ValueOrigin transaction) {
@@ -105,25 +108,44 @@ final class Load {
 	 * The loader is about to be called.
 	 */
 	void begin() {
+		beginToStore();
+		this.store.noteLoad(this.key, () -> true);
+	}
+
+	/**
+	 * The caller is about to store a value, unless there is one.
+	 */
+	void beginToStore() {
 		this.loaded = true;
-		beginUnseen();
+		enter(Fills.ANY_AGE);
 	}
 
 	/**
 	 * The store may call its own loader, which nothing shows.
 	 */
 	void beginUnseen() {
+		this.late = enter(age());
+		this.store.noteLoad(this.key, () -> !this.store.memory().contains(this.key));
+	}
+
+	private long age() {
+		return (this.transaction != null) ? this.transaction.position() : this.began;
+	}
+
+	/**
+	 * Join the fill as a member that may store a value, and return whether it starts
+	 * late.
+	 */
+	private boolean enter(long age) {
 		Fills.Fill fill = join();
-		// An unseen load may be a hit, and the caller's own would read its change
-		this.store.marks().loading(this.key, this.loaded ? ValueOrigin.NO_THREAD : this.caller.getId());
 		if (!this.nonBlocking) {
 			fill.setBlocking();
 		}
-		if (this.store.marks().outdates(this.key, this.transaction)) {
-			// It would otherwise repeat itself for its own value
-			this.loaded = true;
-			fill.startLate();
+		boolean outdated = this.store.marks().outdates(this.key, this.transaction);
+		if (outdated) {
+			fill.startLate(age);
 		}
+		return outdated;
 	}
 
 	boolean hasLoaded() {
@@ -134,7 +156,8 @@ final class Load {
 	 * Return whether the result may be returned. If not, the read has to be repeated.
 	 */
 	boolean isValid() {
-		return this.loaded || !overlapsALateStart();
+		// A late read accepts its own value. The oldest never repeats, so all can end.
+		return this.late ? !join().hasLateStartBefore(age()) : (this.loaded || !overlapsALateStart());
 	}
 
 	/**

@@ -46,11 +46,6 @@ final class Marks {
 	/** The queued removals up to this position have been made. */
 	private final AtomicLong removed = new AtomicLong();
 
-	/**
-	 * The position of the latest change of any key that a load has followed.
-	 */
-	private final AtomicLong lastBeforeALoad = new AtomicLong();
-
 	Marks(long forgotten) {
 		this.anyKey = Mark.NONE.then(forgotten, ValueOrigin.NO_THREAD);
 		this.forgotten = this.anyKey;
@@ -133,27 +128,6 @@ final class Marks {
 		return this.last > position && latest(key, thread) > position;
 	}
 
-	/**
-	 * Note that a loaded value may replace what the key's latest change has stored.
-	 * @param thread the id of a thread whose own change this does not apply to
-	 */
-	void loading(Object key, long thread) {
-		long last = this.last;
-		if (this.lastBeforeALoad.get() < last) {
-			this.lastBeforeALoad.accumulateAndGet(last, Math::max);
-		}
-		this.current.loading(key, thread);
-		this.previous.loading(key, thread);
-	}
-
-	/**
-	 * Return whether a load has followed a change of a key that came after a position.
-	 */
-	boolean reloadedSince(long position, Object key) {
-		return this.lastBeforeALoad.get() > position && (this.current.reloaded(key) > position
-				|| this.previous.reloaded(key) > position || this.forgotten.position() > position);
-	}
-
 	private long latest(Object key, long thread) {
 		// In the opposite order of the writes in forgetOldest
 		long latest = Math.max(this.current.latest(key, thread), this.previous.latest(key, thread));
@@ -188,21 +162,7 @@ final class Marks {
 		/** The received keys that cannot be rebuilt here. */
 		private final KeySearch search = new KeySearch();
 
-		/** The position of each key's latest change that a load has followed. */
-		private final Map<Object, Long> reloaded = new ConcurrentHashMap<>();
-
 		private @Nullable Mark last;
-
-		void loading(Object key, long thread) {
-			long change = this.keys.getOrDefault(key, Mark.NONE).seenBy(thread);
-			if (change != 0 && change > reloaded(key)) {
-				this.reloaded.merge(key, change, Math::max);
-			}
-		}
-
-		long reloaded(Object key) {
-			return this.reloaded.getOrDefault(key, 0L);
-		}
 
 		long latest(Object key, long thread) {
 			return Math.max(this.keys.getOrDefault(key, Mark.NONE).seenBy(thread), this.search.latest(key));

@@ -13,15 +13,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param futures the keys whose entry is an incomplete future, which Caffeine does not
  * list
  * @param cleaned the keys whose queued removal has been made ahead of the others
+ * @param reloads the loads of keys whose put has not been committed
  * @param clears the clears of a store that has a writer
  * @param readByAnnotation whether a {@code @Cacheable} method has used it
  */
-record StoreState(Marks marks, Fills fills, Map<Object, Object> futures, CleanedKeys cleaned, WriteThroughClears clears,
-		AtomicBoolean readByAnnotation) {
+record StoreState(Marks marks, Fills fills, Map<Object, Object> futures, CleanedKeys cleaned, Reloads reloads,
+		WriteThroughClears clears, AtomicBoolean readByAnnotation) {
 
 	StoreState(Marks marks) {
-		this(marks, new Fills(marks), new ConcurrentHashMap<>(), new CleanedKeys(), new WriteThroughClears(),
-				new AtomicBoolean());
+		this(marks, new Fills(marks), new ConcurrentHashMap<>(), new CleanedKeys(), new Reloads(),
+				new WriteThroughClears(), new AtomicBoolean());
 	}
 
 }

@@ -53,4 +53,10 @@ final class Cache2kMemory extends CacheMemory {
 		return this.store.keys();
 	}
 
+	@Override
+	@SuppressWarnings("unchecked")
+	public boolean contains(Object key) {
+		return ((org.cache2k.Cache<Object, ?>) this.store).containsKey(key);
+	}
+
 }

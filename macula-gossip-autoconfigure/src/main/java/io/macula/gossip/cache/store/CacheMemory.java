@@ -1,5 +1,7 @@
 package io.macula.gossip.cache.store;
 
+import java.util.Set;
+
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
@@ -36,6 +38,13 @@ public class CacheMemory {
 	 */
 	public @Nullable Iterable<?> keys() {
 		return CacheStore.keysOf(this.cache.getNativeCache());
+	}
+
+	/**
+	 * Return whether the store is known to hold an entry.
+	 */
+	public boolean contains(Object key) {
+		return keys() instanceof Set<?> keys && keys.contains(key);
 	}
 
 	/**

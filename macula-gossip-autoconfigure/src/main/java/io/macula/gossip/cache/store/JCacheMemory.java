@@ -102,6 +102,12 @@ final class JCacheMemory extends CacheMemory {
 	 * Spring's {@code invalidate} would read an entry first.
 	 */
 	@Override
+	@SuppressWarnings("unchecked")
+	public boolean contains(Object key) {
+		return ((javax.cache.Cache<Object, ?>) this.store).containsKey(key);
+	}
+
+	@Override
 	public void clear() {
 		if (hasWriter()) {
 			this.store.clear();

@@ -174,12 +174,28 @@ class OutdatedLoadContractTests {
 
 	@ParameterizedTest
 	@MethodSource("reads")
+	void oldRowThatIsLoadedBeforeAnEvictionOnOthersCommitsShouldNotBeKept(Subject subject, Read read) {
+		clear(subject);
+		int version = this.reader.inTransaction(Isolation.READ_COMMITTED, () -> {
+			int updated = this.versions.update(0);
+			this.reader.caches().evictOnOthers(subject.toString(), Versions.key(0));
+			CompletableFuture.runAsync(() -> this.reader.read(subject, read, 0), Load.NEW_THREAD).join();
+			return updated;
+		});
+		assertThat(this.reader.read(subject, read, 0)).isEqualTo(version);
+	}
+
+	@ParameterizedTest
+	@MethodSource("reads")
 	void cachePutShouldBeKeptIfItsTransactionOnlyOverlapsHitsAndOtherLoads(Subject subject, Read read) {
 		clear(subject);
 		this.reader.read(subject, read, 0);
 		this.reader.inTransaction(Isolation.READ_COMMITTED, () -> {
 			putOfThisThread(subject, 0);
-			CompletableFuture.runAsync(() -> this.reader.read(subject, read, 1), Load.NEW_THREAD).join();
+			for (int id : List.of(0, 1)) {
+				CompletableFuture.runAsync(() -> this.reader.read(subject, read, id), Load.NEW_THREAD).join();
+			}
+			this.reader.cache(subject).putIfAbsent(Versions.key(0), -2);
 			return this.reader.read(subject, read, 0);
 		});
 		assertThat(this.reader.read(subject, read, 0, Load.of(() -> -1))).isEqualTo(this.versions.read(0));
@@ -261,8 +277,10 @@ class OutdatedLoadContractTests {
 		Cache totals = this.reader.cache("totals");
 		// More than are remembered, since the commit marks each key again
 		List<Integer> keys = IntStream.range(0, 17_000).boxed().toList();
-		this.reader.inTransaction(Isolation.DEFAULT,
-				() -> keys.stream().map((key) -> this.reader.methods.cachePut(totals, key, Load.of(() -> 1))).toList());
+		this.reader.inTransaction(Isolation.DEFAULT, () -> {
+			keys.forEach((key) -> this.reader.methods.cachePut(totals, key, Load.of(() -> 1)));
+			return this.reader.methods.cacheable(totals, "another", Load.of(() -> 1));
+		});
 		this.reader.flush();
 		assertThat(keys.stream().filter((key) -> totals.get(key) == null).count()).as("dropped entries").isZero();
 	}

@@ -24,7 +24,8 @@ final class Versions implements AutoCloseable {
 
 	static final int ROWS = 6;
 
-	private final String url = "mem:" + UUID.randomUUID() + ";LOCK_TIMEOUT=60000";
+	/** Without the result cache, so that only the cache under test can be stale. */
+	private final String url = "mem:" + UUID.randomUUID() + ";LOCK_TIMEOUT=60000;OPTIMIZE_REUSE_RESULTS=FALSE";
 
 	private final JdbcConnectionPool pool = JdbcConnectionPool.create("jdbc:h2:" + this.url, "sa", "");
 
