@@ -53,12 +53,7 @@ final class DirectCache extends GuardedCache {
 		}
 		else if (!this.evictions.sendsPuts(store())) {
 			// Its value may be the only copy, so only this thread's own miss counts
-			if (last != null && last.isUnfilled(key) && match != null) {
-				store().putLoaded(key, value, originOf(last));
-			}
-			else {
-				store().put(key, value, now());
-			}
+			store().put(key, value, (last != null && last.isUnfilled(key) && match != null) ? originOf(last) : now());
 			filled(key, value, last);
 		}
 		else if (match != null && match.fill()) {

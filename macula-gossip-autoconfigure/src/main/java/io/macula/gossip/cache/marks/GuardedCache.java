@@ -258,7 +258,7 @@ public abstract class GuardedCache implements Cache {
 			load.beginToStore();
 			Optional<ValueWrapper> present = this.store.write(key,
 					() -> Optional.ofNullable(this.cache.putIfAbsent(key, value)));
-			this.store.noteLoad(key, present::isEmpty);
+			this.store.noteLoad(key, () -> origin != null && present.isEmpty());
 			return present.orElse(null);
 		}
 		finally {

@@ -123,9 +123,10 @@ public final class GuardedStore {
 
 	/**
 	 * Notice the loads of a key, as long as the caller holds the result.
+	 * @param reactive whether its transaction is bound to no thread
 	 */
-	public Reloads.Watch watch(Object key) {
-		return this.state.reloads().watch(key);
+	public Reloads.Watch watch(Object key, boolean reactive) {
+		return this.state.reloads().watch(key, reactive ? null : Thread.currentThread());
 	}
 
 	/**
@@ -134,7 +135,9 @@ public final class GuardedStore {
 	 */
 	void noteLoad(Object key, BooleanSupplier loads) {
 		Reloads.Watch watch = this.state.reloads().of(key);
-		if (watch != null && loads.getAsBoolean()) {
+		// The transaction itself reads its new row
+		if (watch != null && (!watch.isOfThisThread() || this.log.transactions().isSuspended())
+				&& loads.getAsBoolean()) {
 			watch.load(this.log.position());
 		}
 	}

@@ -32,6 +32,8 @@ final class Load {
 	/** Whether this is a late start that may have got another member's value. */
 	private boolean late;
 
+	private boolean unprepared;
+
 	private boolean nonBlocking;
 
 	Load(GuardedStore store, Object key, @Nullable ValueOrigin transaction) {
@@ -76,6 +78,7 @@ final class Load {
 			Fills.Fill other = this.store.fills().of(this.key);
 			if (other != null && other.isOutdatedFor(this.began)) {
 				if ((this.nonBlocking && other.isBlocking()) || this.store.fills().includesCurrentThread()) {
+					this.unprepared = true;
 					return false;
 				}
 				other.awaitEnd();
@@ -125,6 +128,8 @@ final class Load {
 	 */
 	void beginUnseen() {
 		this.late = enter(age());
+		// A read that cannot wait would repeat itself in the same fill
+		this.loaded = this.late && this.unprepared;
 		this.store.noteLoad(this.key, () -> !this.store.memory().contains(this.key));
 	}
 
@@ -157,7 +162,7 @@ final class Load {
 	 */
 	boolean isValid() {
 		// A late read accepts its own value. The oldest never repeats, so all can end.
-		return this.late ? !join().hasLateStartBefore(age()) : (this.loaded || !overlapsALateStart());
+		return this.loaded || !(this.late ? join().hasLateStartBefore(age()) : overlapsALateStart());
 	}
 
 	/**

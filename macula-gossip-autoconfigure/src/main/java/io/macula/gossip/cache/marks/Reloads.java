@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Notices the loads of those keys of one store that a transaction has put. Until the
- * commit, such a load reads the old row, and stores it in place of the put. A key is
- * watched as long as somebody holds its {@link Watch}, so a transaction that never
- * reports its end leaks nothing. Thread-safe.
+ * commit, such a load reads the old row, and stores it in place of the put. The watches
+ * are held weakly, because a reactive method can be subscribed to again, and so has no
+ * certain end. Thread-safe.
  */
 public final class Reloads {
 
@@ -21,13 +21,19 @@ public final class Reloads {
 	Reloads() {
 	}
 
-	synchronized Watch watch(Object key) {
+	/**
+	 * Watch a key.
+	 * @param writer the thread of the transaction, unless that is reactive
+	 */
+	synchronized Watch watch(Object key, @Nullable Thread writer) {
 		Watch watch = of(key);
 		if (watch == null) {
 			watch = new Watch(key);
 			this.watches.put(watch, new WeakReference<>(watch));
 			this.watching = true;
 		}
+		watch.writer = writer;
+		watch.open++;
 		return watch;
 	}
 
@@ -45,9 +51,15 @@ public final class Reloads {
 	/**
 	 * The positions of a key's latest put and load.
 	 */
-	public static final class Watch {
+	public final class Watch {
 
 		private final Object key;
+
+		/** An earlier writer's put is outdated by this one's. */
+		private volatile @Nullable Thread writer;
+
+		/** Guarded by the outer object. */
+		private int open;
 
 		private long put;
 
@@ -55,6 +67,10 @@ public final class Reloads {
 
 		private Watch(Object key) {
 			this.key = key;
+		}
+
+		boolean isOfThisThread() {
+			return this.writer == Thread.currentThread();
 		}
 
 		synchronized void put(long position) {
@@ -70,6 +86,18 @@ public final class Reloads {
 		 */
 		public synchronized boolean isReloadedSince(long position) {
 			return this.load >= Math.max(this.put, position);
+		}
+
+		/**
+		 * One of the puts has been committed for good.
+		 */
+		public void end() {
+			synchronized (Reloads.this) {
+				if (--this.open == 0) {
+					Reloads.this.watches.remove(this);
+					Reloads.this.watching = !Reloads.this.watches.isEmpty();
+				}
+			}
 		}
 
 		@Override

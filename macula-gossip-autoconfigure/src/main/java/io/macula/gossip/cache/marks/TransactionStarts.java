@@ -58,6 +58,14 @@ public final class TransactionStarts {
 	}
 
 	/**
+	 * Return whether this thread's outermost transaction is suspended.
+	 */
+	boolean isSuspended() {
+		Start start = this.current.get();
+		return start != null && start.suspended;
+	}
+
+	/**
 	 * Return the start of the oldest transaction that an asynchronous load may be part
 	 * of. Nothing shows which reactive transaction a subscriber has.
 	 */
@@ -85,6 +93,8 @@ public final class TransactionStarts {
 		private volatile @Nullable ValueOrigin origin;
 
 		private long suspendedAt;
+
+		private boolean suspended;
 
 	}
 
@@ -151,6 +161,7 @@ public final class TransactionStarts {
 
 		@Override
 		public void suspend() {
+			this.start.suspended = true;
 			this.start.suspendedAt = this.starts.position.getAsLong();
 		}
 
@@ -160,6 +171,7 @@ public final class TransactionStarts {
 		 */
 		@Override
 		public void resume() {
+			this.start.suspended = false;
 			ValueOrigin origin = this.start.origin;
 			if (origin != null && origin.transaction() == null
 					&& this.starts.position.getAsLong() != this.start.suspendedAt) {

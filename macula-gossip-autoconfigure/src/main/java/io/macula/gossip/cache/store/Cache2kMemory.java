@@ -55,7 +55,7 @@ final class Cache2kMemory extends CacheMemory {
 
 	@Override
 	@SuppressWarnings("unchecked")
-	public boolean contains(Object key) {
+	boolean storeContains(Object key) {
 		return ((org.cache2k.Cache<Object, ?>) this.store).containsKey(key);
 	}
 

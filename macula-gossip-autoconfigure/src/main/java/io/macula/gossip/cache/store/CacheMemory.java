@@ -41,9 +41,15 @@ public class CacheMemory {
 	}
 
 	/**
-	 * Return whether the store is known to hold an entry.
+	 * Return whether the store is known to hold an entry. The application's own class may
+	 * translate the key.
 	 */
-	public boolean contains(Object key) {
+	public final boolean contains(Object key) {
+		return (WeakCache.followsStore(this.cache) || this.cache.getClass().getName().startsWith("org.cache2k."))
+				&& storeContains(key);
+	}
+
+	boolean storeContains(Object key) {
 		return keys() instanceof Set<?> keys && keys.contains(key);
 	}
 

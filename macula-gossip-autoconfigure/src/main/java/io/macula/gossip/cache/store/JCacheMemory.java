@@ -97,16 +97,16 @@ final class JCacheMemory extends CacheMemory {
 			.toList();
 	}
 
+	@Override
+	@SuppressWarnings("unchecked")
+	boolean storeContains(Object key) {
+		return ((javax.cache.Cache<Object, ?>) this.store).containsKey(key);
+	}
+
 	/**
 	 * Without a writer, the application's decorators and entry listeners see the removal.
 	 * Spring's {@code invalidate} would read an entry first.
 	 */
-	@Override
-	@SuppressWarnings("unchecked")
-	public boolean contains(Object key) {
-		return ((javax.cache.Cache<Object, ?>) this.store).containsKey(key);
-	}
-
 	@Override
 	public void clear() {
 		if (hasWriter()) {

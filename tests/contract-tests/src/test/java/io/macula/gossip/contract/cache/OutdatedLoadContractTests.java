@@ -186,6 +186,24 @@ class OutdatedLoadContractTests {
 	}
 
 	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void ownLoadShouldOutdateACachePutOnlyWhileItsTransactionIsSuspended(boolean suspended) {
+		TransactionTemplate inner = new TransactionTemplate(
+				this.reader.context.getBean(PlatformTransactionManager.class));
+		inner.setPropagationBehavior(suspended ? TransactionDefinition.PROPAGATION_NOT_SUPPORTED
+				: TransactionDefinition.PROPAGATION_REQUIRED);
+		clear(CAFFEINE);
+		this.reader.inTransaction(Isolation.READ_COMMITTED, () -> {
+			putOfThisThread(CAFFEINE, 0);
+			expire(CAFFEINE, 0);
+			return inner.execute((status) -> this.reader.read(CAFFEINE, Read.CACHEABLE, 0));
+		});
+		assertThat(this.reader.read(CAFFEINE, Read.CACHEABLE, 0, Load.of(() -> -1)))
+			.as("the cached version, or -1 for a miss")
+			.isEqualTo(suspended ? -1 : this.versions.read(0));
+	}
+
+	@ParameterizedTest
 	@MethodSource("reads")
 	void cachePutShouldBeKeptIfItsTransactionOnlyOverlapsHitsAndOtherLoads(Subject subject, Read read) {
 		clear(subject);
