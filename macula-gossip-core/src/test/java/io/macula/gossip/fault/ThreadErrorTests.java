@@ -132,6 +132,9 @@ class ThreadErrorTests {
 				// Skip message handler threads. An error there affects only the message
 				// being handled, which MailboxTests covers.
 				.filter((name) -> !name.startsWith("gossip-default-handler"))
+				// This node has no feature. That thread runs the same dispatcher as the
+				// one for events, which has an injection point.
+				.filter((name) -> !name.equals("gossip-default-features"))
 				.filter((name) -> INJECTION_POINTS.stream().noneMatch((point) -> name.startsWith(point.thread)));
 			assertThat(unknown).as("gossip threads that have no error injection point in this test").isEmpty();
 		}
