@@ -232,6 +232,11 @@ final class Connector {
 		}
 		catch (SSLException | HandshakeException ex) {
 			Throwable cause = (ex instanceof HandshakeException) ? Objects.requireNonNullElse(ex.getCause(), ex) : ex;
+			if (encrypted && cause instanceof HandshakeException closed && closed.getReason() == Reason.CLOSED) {
+				// TLS has shown that the node has this cookie, so it closed for another
+				// reason
+				throw closed;
+			}
 			throw (encrypted && isTlsRefusal(cause)) ? tlsRefusal(dial, cause) : ex;
 		}
 		finally {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +16,14 @@ import java.util.concurrent.TimeUnit;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.Destination;
 import io.macula.gossip.distribution.DistributionLimits;
+import io.macula.gossip.distribution.handshake.AcceptingHandshake;
+import io.macula.gossip.distribution.handshake.Challenges;
+import io.macula.gossip.distribution.handshake.Deadline;
+import io.macula.gossip.distribution.handshake.DistributionFlags;
+import io.macula.gossip.distribution.handshake.HandshakeNode;
+import io.macula.gossip.distribution.handshake.HandshakeStatus;
+import io.macula.gossip.distribution.link.Connection;
+import io.macula.gossip.distribution.tls.LinkEncryption;
 import io.macula.gossip.testing.Loopback;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +82,27 @@ class DialerTests {
 			assertThat(next(1)).containsExactly(waiting);
 			assertThat(next(first.size())).isEqualTo(first);
 			assertThat(next(second.size())).containsExactlyInAnyOrderElementsOf(second);
+		}
+	}
+
+	@Test
+	void whenANodeWithTheSameKeyStopsDuringTheHandshakeShouldNotBlameTheCookie() throws Exception {
+		NodeName name = NodeName.of("stopping@127.0.0.1");
+		LinkEncryption encryption = new LinkEncryption(List.of(TestNode.COOKIE), false);
+		encryption.prepare();
+		try (TestNode node = TestNode.start(Loopback.freePort(), "n0@127.0.0.1", TestNode.Options::encrypted);
+				ServerSocket server = new ServerSocket(0, 50, HOST)) {
+			node.node().connect(name, Destination.at(HOST, server.getLocalPort(), 0).encrypting(true));
+			try (Connection connection = Connection.accepted(server.accept(), null, encryption)) {
+				AcceptingHandshake handshake = new AcceptingHandshake(
+						connection.handshakeChannel(Deadline.after(Duration.ofSeconds(20))),
+						new HandshakeNode(name, DistributionFlags.ours(false), 1, null), List.of(TestNode.COOKIE),
+						new Challenges());
+				handshake.readName();
+				handshake.answer(HandshakeStatus.OK);
+				handshake.challenge();
+			}
+			assertThat(node.next()).contains(name.value(), "challenge acknowledgement").doesNotContain("cookie");
 		}
 	}
 

@@ -107,6 +107,8 @@ public final class TestNode implements AutoCloseable {
 
 		private DistributionLimits limits = DistributionLimits.defaults();
 
+		private LinkEncryption encryption = LinkEncryption.NONE;
+
 		private boolean open;
 
 		private Executor handlers = ForkJoinPool.commonPool();
@@ -130,6 +132,11 @@ public final class TestNode implements AutoCloseable {
 			return this;
 		}
 
+		Options encrypted() {
+			this.encryption = new LinkEncryption(this.cookies.accepted(), false);
+			return this;
+		}
+
 		Options open() {
 			this.open = true;
 			return this;
@@ -147,7 +154,7 @@ public final class TestNode implements AutoCloseable {
 
 		DistributionSettings settings(NodeName name) {
 			return new DistributionSettings(name, this.cookies, this.links, this.limits, this.handlers, this.open,
-					ListeningScope.everywhere(), null, LinkEncryption.NONE);
+					ListeningScope.everywhere(), null, this.encryption);
 		}
 
 	}
