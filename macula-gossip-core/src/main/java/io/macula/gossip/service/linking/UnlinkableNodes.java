@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import io.macula.gossip.ConnectRefusal;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.ConnectFailure;
+import io.macula.gossip.distribution.handshake.HandshakeException;
 import io.macula.gossip.membership.Member;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +67,13 @@ final class UnlinkableNodes {
 	}
 
 	synchronized void failed(NodeName node, ConnectFailure failure) {
-		attemptsOf(node).failedAt(failure.kind());
+		Attempts attempts = attemptsOf(node);
+		attempts.failedAt(failure.kind());
+		// The dialling and the accepting side have different words for this cause
+		if (failure.kind() == ConnectFailure.Kind.WRONG_COOKIE && attempts.warnedReason != null
+				&& attempts.warnedReason.contains(HandshakeException.COOKIES_DIFFER)) {
+			warnedElsewhere(node, failure.description());
+		}
 	}
 
 	synchronized void refused(NodeName node, ConnectRefusal refusal) {

@@ -78,6 +78,17 @@ class UnlinkableNodesTests {
 	}
 
 	@Test
+	void whenARefusalForTheCookieIsLoggedShouldNotLogThisNodesOwnAttempts() {
+		this.nodes.warnedElsewhere(NODE, "the cookies differ: its response was made with another");
+		String reason = "TCP port 4711: the cookies differ, or it closed the connection";
+		for (int i = 0; i < 5; i++) {
+			this.nodes.failed(NODE, new ConnectFailure(ConnectFailure.Kind.WRONG_COOKIE, reason, null));
+			advance(30, reason, true);
+		}
+		then(this.logger).shouldHaveNoInteractions();
+	}
+
+	@Test
 	void recurringWarningShouldDelayTheLineAboutAnotherReasonByTwentySeconds() {
 		for (int i = 0; i < 5; i++) {
 			this.nodes.warnedElsewhere(NODE, "it connects from another host");
