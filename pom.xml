@@ -6,7 +6,7 @@
 
 	<groupId>io.macula</groupId>
 	<artifactId>macula-gossip-parent</artifactId>
-	<version>0.9.0</version>
+	<version>0.10.0</version>
 	<packaging>pom</packaging>
 
 	<name>macula-gossip</name>

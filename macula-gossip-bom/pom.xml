@@ -6,7 +6,7 @@
 	<!-- Without a parent: an application that imports this would import the parent's versions of Spring Boot too -->
 	<groupId>io.macula</groupId>
 	<artifactId>macula-gossip-bom</artifactId>
-	<version>0.9.0</version>
+	<version>0.10.0</version>
 	<packaging>pom</packaging>
 
 	<name>macula-gossip-bom</name>

@@ -5,7 +5,7 @@
 	<parent>
 		<groupId>io.macula</groupId>
 		<artifactId>macula-gossip-parent</artifactId>
-		<version>0.9.0</version>
+		<version>0.10.0</version>
 	</parent>
 
 	<artifactId>sample-app</artifactId>
@@ -13,7 +13,7 @@
 	<description>A Spring MVC application that is a member of a cluster</description>
 
 	<properties>
-		<macula-gossip.version>0.9.0</macula-gossip.version>
+		<macula-gossip.version>0.10.0</macula-gossip.version>
 		<spring-cloud.version>2026.0.0</spring-cloud.version>
 		<!-- Only for the build in this repository -->
 		<maven.deploy.skip>true</maven.deploy.skip>
