@@ -43,14 +43,14 @@ class ArchitectureTests {
 			"autoconfigure", "autoconfigure.check", "autoconfigure.lifecycle", "autoconfigure.metadata",
 			"autoconfigure.condition", "autoconfigure.binding", "autoconfigure.handler", "autoconfigure.scan",
 			"actuate", "beam", "grpc", "cloud", "cache.annotation", "cache.direct", "cache.eviction", "cache.marks",
-			"cache.coverage", "cache.store", "cache.key", "cache", "bus", "leader.runner", "leader.election",
-			"leader.report", "leader.proxy", "leader.job", "leader.task", "leader.gate", "leader", "event", "hazelcast",
-			"broadcast", "broadcast.order", "broadcast.send", "broadcast.receive", "broadcast.wire",
-			"broadcast.channel", "reactive", "service", "service.runtime", "service.linking", "service.loop",
-			"service.dispatch", "service.diagnostics", "service.config", "service.peers", "transport", "multicast",
-			"distribution.node", "distribution.process", "distribution.link", "distribution", "distribution.tls",
-			"distribution.frame", "distribution.epmd", "distribution.handshake", "membership", "announcement",
-			"json.jackson2", "json.jackson3", "json", "message", "etf", "support", "support.conversion",
+			"cache.coverage", "cache.store", "cache.key", "cache.digest", "cache", "bus", "leader.runner",
+			"leader.election", "leader.report", "leader.proxy", "leader.job", "leader.task", "leader.gate", "leader",
+			"event", "hazelcast", "broadcast", "broadcast.order", "broadcast.send", "broadcast.receive",
+			"broadcast.wire", "broadcast.channel", "reactive", "service", "service.runtime", "service.linking",
+			"service.loop", "service.dispatch", "service.diagnostics", "service.config", "service.peers", "transport",
+			"multicast", "distribution.node", "distribution.process", "distribution.link", "distribution",
+			"distribution.tls", "distribution.frame", "distribution.epmd", "distribution.handshake", "membership",
+			"announcement", "json.jackson2", "json.jackson3", "json", "message", "etf", "support", "support.conversion",
 			"support.context", "support.logging", "net", "concurrent");
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()

@@ -1,9 +1,13 @@
 package io.macula.gossip.reactive;
 
 import java.lang.reflect.Method;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -11,9 +15,14 @@ import reactor.util.context.ContextView;
 
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.NoTransactionException;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.reactive.GenericReactiveTransaction;
+import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
+import org.springframework.transaction.support.ResourceHolder;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Defers work to the end of a subscriber's transaction. Needs Reactor and Spring's
@@ -55,6 +64,34 @@ public final class ReactiveTransactions {
 			.contextWrite((context) -> context.put(BeforeAction.class,
 					new BeforeAction(beforeAction, BeforeAction.in(context)))),
 				result.getClass());
+	}
+
+	/**
+	 * Make each subscription to a method's result report the resources of its
+	 * transactions.
+	 * @return a result of the same type
+	 */
+	public static Object reportResources(Object result, Consumer<Collection<Object>> subscribed) {
+		return ReactiveMethod.Publishers.convert(Flux.deferContextual((context) -> {
+			subscribed.accept(context.hasKey(TransactionContext.class)
+					? context.get(TransactionContext.class).getResources().values() : List.of());
+			return ReactiveMethod.Publishers.toFlux(result);
+		}), result.getClass());
+	}
+
+	/**
+	 * Return the resource that a transaction binds to its subscribers' context. The
+	 * managers of R2DBC and MongoDB have it in a field, and offer no accessor.
+	 */
+	public static Optional<Object> resourceOf(TransactionExecution execution) {
+		if (!(execution instanceof GenericReactiveTransaction reactive) || !reactive.hasTransaction()) {
+			return Optional.empty();
+		}
+		Object transaction = reactive.getTransaction();
+		return Stream.of(transaction.getClass().getDeclaredFields())
+			.filter((field) -> ResourceHolder.class.isAssignableFrom(field.getType()) && field.trySetAccessible())
+			.findFirst()
+			.map((field) -> ReflectionUtils.getField(field, transaction));
 	}
 
 	private static Mono<Void> register(Supplier<Runnable> subscribed,

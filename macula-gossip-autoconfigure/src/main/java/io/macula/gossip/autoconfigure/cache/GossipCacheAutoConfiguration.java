@@ -26,6 +26,7 @@ import io.macula.gossip.cache.eviction.BroadcastCaches;
 import io.macula.gossip.cache.eviction.StandaloneCaches;
 import io.macula.gossip.cache.marks.ChangeLog;
 import io.macula.gossip.support.Standalone;
+import jakarta.servlet.ServletRequestListener;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.apache.commons.logging.impl.NoOpLog;
@@ -45,18 +46,22 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
+import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -168,6 +173,19 @@ public final class GossipCacheAutoConfiguration {
 		return Standalone.isRequested(environment) ? new NoOpLog() : LogFactory.getLog(ClusterCaches.class);
 	}
 
+	@Configuration(proxyBeanMethods = false)
+	@NotScanned
+	@ConditionalOnClass({ EntityManagerHolder.class, ServletRequestListener.class })
+	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+	static class OpenEntityManagerConfiguration {
+
+		@Bean
+		OpenEntityManagers gossipCacheOpenEntityManagers(ChangeLog log) {
+			return new OpenEntityManagers(log);
+		}
+
+	}
+
 	static class Hints implements RuntimeHintsRegistrar {
 
 		@Override
@@ -177,6 +195,9 @@ public final class GossipCacheAutoConfiguration {
 				.registerTypeIfPresent(loader,
 						"org.springframework.cache.jcache.interceptor.AbstractJCacheKeyOperation",
 						(type) -> type.withField("keyGenerator"))
+				.registerTypeIfPresent(loader,
+						"org.springframework.r2dbc.connection.R2dbcTransactionManager$ConnectionFactoryTransactionObject",
+						(type) -> type.withField("connectionHolder"))
 				.registerTypeIfPresent(loader, "org.ehcache.core.Ehcache")
 				.registerTypeIfPresent(loader, "org.ehcache.core.EhcacheBase", (type) -> type.withField("store"))
 				.registerTypeIfPresent(loader, "org.cache2k.core.WiredCache", (type) -> type.withField("writer"))

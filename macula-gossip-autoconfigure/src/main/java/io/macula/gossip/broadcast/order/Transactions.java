@@ -3,6 +3,7 @@ package io.macula.gossip.broadcast.order;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.macula.gossip.support.context.OptionalClass;
@@ -33,6 +34,14 @@ public final class Transactions {
 	 */
 	public static boolean afterCompletion(Runnable action) {
 		return register(action, action, Ordered.HIGHEST_PRECEDENCE);
+	}
+
+	/**
+	 * Like {@link #afterCompletion}, for an action that takes whether its work has been
+	 * committed.
+	 */
+	public static boolean afterOutcome(Consumer<Boolean> action) {
+		return register(() -> action.accept(true), () -> action.accept(false), Ordered.HIGHEST_PRECEDENCE);
 	}
 
 	/**

@@ -72,8 +72,7 @@ public final class ChannelReceiver {
 		this.format = format;
 		this.statistics = statistics;
 		this.trust = new SenderTrust(cluster);
-		this.lostSenders = new LostSenders(cluster, policy.has(ChannelPolicy.Option.COUNTS_EARLIER_ITEMS),
-				this::mayHaveMissed);
+		this.lostSenders = new LostSenders(cluster, policy, this::mayHaveMissed);
 		this.thread = this.threads.pool("gossip-broadcast-" + channel.label() + "-", 1);
 	}
 

@@ -1,5 +1,6 @@
 package io.macula.gossip.broadcast.receive;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.channel.Audience;
+import io.macula.gossip.broadcast.channel.ChannelPolicy;
 import io.macula.gossip.support.Departure;
 import io.macula.gossip.support.ProcessDirectory;
 import io.macula.gossip.support.ServiceInternals;
@@ -28,9 +30,13 @@ final class LostSenders {
 
 	private static final int MAX_LOST = 1024;
 
+	private static final Duration REFUSAL_TIMEOUT = Duration.ofSeconds(1);
+
 	private final GossipClusterService cluster;
 
 	private final boolean onlyInstances;
+
+	private final boolean reportsDisconnects;
 
 	private final Consumer<NodeName> report;
 
@@ -40,12 +46,12 @@ final class LostSenders {
 
 	/**
 	 * Create an empty list.
-	 * @param onlyInstances whether other applications send nothing on the channel
 	 * @param report takes a node whose last items may be lost
 	 */
-	LostSenders(GossipClusterService cluster, boolean onlyInstances, Consumer<NodeName> report) {
+	LostSenders(GossipClusterService cluster, ChannelPolicy policy, Consumer<NodeName> report) {
 		this.cluster = cluster;
-		this.onlyInstances = onlyInstances;
+		this.onlyInstances = policy.has(ChannelPolicy.Option.COUNTS_EARLIER_ITEMS);
+		this.reportsDisconnects = policy.has(ChannelPolicy.Option.REPORTS_DISCONNECTS);
 		this.report = report;
 	}
 
@@ -59,6 +65,9 @@ final class LostSenders {
 		Connected before = this.connected.put(node.name(), new Connected(application, beam, node.connectedAt()));
 		if (before != null && before.application().equals(application)) {
 			return;
+		}
+		if (this.reportsDisconnects && !beam && isInstance(node)) {
+			ServiceInternals.of(this.cluster).prepareRefusalCheck(node.name());
 		}
 		NodeDownEvent own = this.lost.remove(node.name());
 		if (own != null && ServiceInternals.of(this.cluster).departureOf(own).restarted()) {
@@ -85,6 +94,16 @@ final class LostSenders {
 		if (hasSuccessor(node)) {
 			this.report.accept(node.name());
 		}
+		if (this.reportsDisconnects && down.getReason() == NodeDownReason.LINK_CLOSED) {
+			ServiceInternals.of(this.cluster).awaitRefusal(node.name(), REFUSAL_TIMEOUT).thenRun(() -> ended(down));
+		}
+	}
+
+	/**
+	 * The process has ended with its link, so the report of that covers all that it sent.
+	 */
+	private synchronized void ended(NodeDownEvent down) {
+		this.lost.remove(down.getNode().name(), down);
 	}
 
 	/**

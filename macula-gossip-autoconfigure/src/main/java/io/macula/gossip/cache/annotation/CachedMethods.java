@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.macula.gossip.reactive.ReactiveMethod;
+import io.macula.gossip.support.context.OptionalClass;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.interceptor.AbstractFallbackCacheOperationSource;
@@ -23,6 +24,8 @@ import org.springframework.util.ObjectUtils;
  * checks on a cache hit. Thread-safe.
  */
 final class CachedMethods implements CacheOperationSource {
+
+	private static final boolean TRANSACTIONS = OptionalClass.TRANSACTIONS.isPresent();
 
 	private final CacheOperationSource source;
 
@@ -62,9 +65,9 @@ final class CachedMethods implements CacheOperationSource {
 	private CachedMethod describe(Method method, @Nullable Class<?> type) {
 		Collection<CacheOperation> operations = this.source.getCacheOperations(method, type);
 		Collection<CacheOperation> all = (operations != null) ? operations : List.of();
-		return new CachedMethod(type, operations,
-				all.stream().anyMatch((operation) -> !(operation instanceof CacheableOperation))
-						&& ReactiveMethod.of(method).isPresent(),
+		long reads = all.stream().filter(CacheableOperation.class::isInstance).count();
+		boolean reactive = !all.isEmpty() && TRANSACTIONS && ReactiveMethod.of(method).isPresent();
+		return new CachedMethod(type, operations, reactive && reads > 0, reactive && reads < all.size(),
 				all.stream()
 					.filter((operation) -> operation instanceof CachePutOperation
 							|| (operation instanceof CacheEvictOperation evict && !evict.isBeforeInvocation()))
@@ -76,11 +79,12 @@ final class CachedMethods implements CacheOperationSource {
 	 *
 	 * @param type the class
 	 * @param operations its cache annotations
-	 * @param reactiveWrite whether it is reactive, and evicts or puts
+	 * @param reactiveRead whether it reads, and may be part of a reactive transaction
+	 * @param reactiveWrite whether it evicts or puts, and may be part of one
 	 * @param pendingChanges the changes that Spring makes once it has returned
 	 */
-	record CachedMethod(@Nullable Class<?> type, @Nullable Collection<CacheOperation> operations, boolean reactiveWrite,
-			List<CacheOperation> pendingChanges) {
+	record CachedMethod(@Nullable Class<?> type, @Nullable Collection<CacheOperation> operations, boolean reactiveRead,
+			boolean reactiveWrite, List<CacheOperation> pendingChanges) {
 	}
 
 }

@@ -13,8 +13,8 @@ import io.macula.gossip.cache.eviction.BroadcastCaches;
 import io.macula.gossip.cache.eviction.CachedCall;
 import io.macula.gossip.cache.eviction.PendingChanges;
 import io.macula.gossip.cache.eviction.ReactiveEvictions;
+import io.macula.gossip.cache.marks.ReactiveStarts;
 import io.macula.gossip.reactive.ReactiveTransactions;
-import io.macula.gossip.support.context.OptionalClass;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +34,6 @@ import org.springframework.cache.interceptor.CacheableOperation;
  * {@code @CachePut} be distinguished from a {@code @Cacheable} fill.
  */
 public final class NotifyingCacheInterceptor extends CacheInterceptor implements PendingChanges {
-
-	private static final boolean TRANSACTIONS = OptionalClass.TRANSACTIONS.isPresent();
 
 	private final Supplier<Optional<BroadcastCaches>> caches;
 
@@ -65,8 +63,13 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor implements
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		CachedMethods.CachedMethod method = describe(Objects.requireNonNull(invocation.getThis()),
 				invocation.getMethod());
-		return (TRANSACTIONS && method.reactiveWrite()) ? invokeReactive(invocation, method)
-				: invoke(invocation, method);
+		BroadcastCaches caches = method.reactiveRead() ? this.caches.get().orElse(null) : null;
+		return (caches != null) ? caches.log().transactions().reactive().call(() -> dispatch(invocation, method))
+				: dispatch(invocation, method);
+	}
+
+	private @Nullable Object dispatch(MethodInvocation invocation, CachedMethods.CachedMethod method) throws Throwable {
+		return method.reactiveWrite() ? invokeReactive(invocation, method) : invoke(invocation, method);
 	}
 
 	@SuppressWarnings("NullAway") // JDK 17 does not read Spring's type annotations
@@ -155,6 +158,7 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor implements
 	@Override
 	protected @Nullable Object invokeOperation(CacheOperationInvoker invoker) {
 		this.reactiveCall.remove();
+		ReactiveStarts.endOfReads();
 		return super.invokeOperation(invoker);
 	}
 

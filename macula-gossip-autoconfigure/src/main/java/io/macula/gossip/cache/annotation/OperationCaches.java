@@ -104,7 +104,7 @@ final class OperationCaches {
 		for (int i = 0; i < covered.length; i++) {
 			CoveredCache cache = this.caches.resolve(unwrapped.get(i));
 			if (cache != null && this.reads) {
-				cache.store().setReadByAnnotation();
+				cache.store().readByAnnotation().set(true);
 			}
 			covered[i] = cache;
 		}

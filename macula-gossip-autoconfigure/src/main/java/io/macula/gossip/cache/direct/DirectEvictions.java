@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -49,29 +48,26 @@ final class DirectEvictions {
 	}
 
 	/**
-	 * Return whether a put that fills no miss is a change. An application fills its
-	 * caches while it starts. A cache that cannot reload may hold counters, which an
-	 * eviction would reset.
+	 * Return whether a store can reload a value that is being put. If not, it may hold
+	 * counters or one-time codes, which no eviction may remove.
 	 */
-	boolean sendsPuts(GuardedStore store) {
+	boolean canReload(GuardedStore store) {
 		BroadcastCaches caches = this.caches;
-		return caches != null && !caches.isStarting()
-				&& (store.isReadByAnnotation() || caches.local().canReload(store.cache().getName()));
+		if (caches == null) {
+			return false;
+		}
+		boolean reloads = store.readByAnnotation().get() || caches.local().canReload(store.cache().getName());
+		store.holdsOnlyCopies().set(!reloads && !store.memory().hasLoader());
+		return reloads;
 	}
 
-	/**
-	 * Send a changed value's eviction.
-	 * @param fill tells whether the put has turned out to be a fill, if it still can
-	 */
-	void replaced(Replacement put, @Nullable BooleanSupplier fill) {
-		whenOpen((caches) -> {
-			if (fill != null) {
-				caches.sender().replacedUnless(put, fill);
-			}
-			else {
-				caches.sender().replaced(put.store().cache().getName(), put.key(), List.of(put), null);
-			}
-		});
+	boolean isStarting() {
+		BroadcastCaches caches = this.caches;
+		return caches == null || caches.isStarting();
+	}
+
+	void put(String cache, Object key, @Nullable Object value, @Nullable String digest, List<Replacement> puts) {
+		whenOpen((caches) -> caches.sender().put(cache, key, value, digest, puts));
 	}
 
 	/**

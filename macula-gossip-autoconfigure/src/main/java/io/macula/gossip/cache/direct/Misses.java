@@ -7,15 +7,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 
 import io.macula.gossip.cache.marks.ValueOrigin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The recent misses of direct reads in one store. They tell a put that fills a miss from
- * one that changes a value, and when the load of a fill began. Thread-safe.
+ * The recent misses of direct reads in one store. A put that follows a miss of its key is
+ * a load, which began with that miss. Thread-safe.
  */
 final class Misses {
+
+	/** The puts of overlapping loads come within this time. */
+	private static final long OVERLAP_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	/** An older miss was not followed by a load, unless its own thread says so. */
+	private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
 	private static final int MAX_MISSES = 10_000;
 
@@ -29,7 +36,7 @@ final class Misses {
 	private int size;
 
 	synchronized void add(Object key, ValueOrigin origin) {
-		Miss miss = new Miss(key, origin);
+		Miss miss = new Miss(key, origin, Thread.currentThread().getId(), System.nanoTime());
 		KeyMisses misses = Objects.requireNonNullElseGet(this.byKey.remove(key), KeyMisses::new);
 		this.byKey.put(key, misses);
 		misses.unfilled.add(miss);
@@ -59,35 +66,36 @@ final class Misses {
 	}
 
 	/**
-	 * Return this thread's last miss.
+	 * This thread evicts a key, so its next put does not end an earlier load.
+	 * @param key the key, or {@code null} for all
 	 */
-	synchronized @Nullable Miss last() {
-		return this.lastByThread.get(Thread.currentThread().getId());
-	}
-
-	/**
-	 * This thread has changed the store, so its next put does not continue a load.
-	 */
-	synchronized void forgetLast() {
-		this.lastByThread.remove(Thread.currentThread().getId());
-	}
-
-	/**
-	 * Forget this thread's last miss, which it will not fill.
-	 */
-	synchronized void forget(Miss last) {
-		forgetLast();
-		KeyMisses misses = this.byKey.get(last.key());
+	synchronized void forgetOwn(@Nullable Object key) {
+		Miss last = takeLast(key);
+		KeyMisses misses = (last != null) ? this.byKey.get(last.key()) : null;
 		if (misses != null && misses.unfilled.remove(last)) {
 			this.size--;
 		}
 	}
 
 	/**
-	 * Take the misses that a put may fill: those of this thread, or else the oldest.
-	 * @return {@code null} if the key has no recent miss
+	 * Take the misses that a put may follow: those of this thread, or else the oldest.
+	 * @return {@code null} if the key has none
 	 */
 	synchronized @Nullable Match take(Object key) {
+		Match match = takeRecent(key);
+		// Another thread's put may have taken this thread's miss
+		Miss last = takeLast(key);
+		return (last == null) ? match : (match == null) ? new Match(last.origin(), false)
+				: new Match(last.origin().and(match.origin()), match.amongFirstPuts());
+	}
+
+	private @Nullable Miss takeLast(@Nullable Object key) {
+		long thread = Thread.currentThread().getId();
+		Miss last = this.lastByThread.get(thread);
+		return (last != null && (key == null || last.key().equals(key))) ? this.lastByThread.remove(thread) : null;
+	}
+
+	private @Nullable Match takeRecent(Object key) {
 		KeyMisses misses = this.byKey.get(key);
 		if (misses == null) {
 			return null;
@@ -103,12 +111,25 @@ final class Misses {
 	}
 
 	/**
-	 * What the misses say about a put.
+	 * The load that a put ends.
 	 *
-	 * @param origin when its load began, if it has one
-	 * @param fill whether it fills a miss
+	 * @param origin when it began
+	 * @param amongFirstPuts whether the put is the first since a miss of its key, or
+	 * within a second of that
 	 */
-	record Match(ValueOrigin origin, boolean fill) {
+	record Match(ValueOrigin origin, boolean amongFirstPuts) {
+	}
+
+	private record Miss(Object key, ValueOrigin origin, long thread, long time) {
+
+		boolean isOfThisThread() {
+			return this.thread == Thread.currentThread().getId();
+		}
+
+		boolean isOld(long now) {
+			return now - this.time > MAX_AGE_NANOS;
+		}
+
 	}
 
 	private static final class KeyMisses {
@@ -127,14 +148,14 @@ final class Misses {
 		private long doubtSince;
 
 		@Nullable ValueOrigin doubt(long now) {
-			return (now - this.doubtSince < Miss.OVERLAP_NANOS) ? this.doubt : null;
+			return (now - this.doubtSince < OVERLAP_NANOS) ? this.doubt : null;
 		}
 
 		@Nullable Match take(long now) {
 			this.unfilled.removeIf((miss) -> miss.isOld(now));
 			long filledAt = Objects.requireNonNullElse(this.filledAt, now);
 			this.filledAt = filledAt;
-			boolean fill = !this.unfilled.isEmpty() && now - filledAt < Miss.OVERLAP_NANOS;
+			boolean fill = !this.unfilled.isEmpty() && now - filledAt < OVERLAP_NANOS;
 			List<Miss> own = this.unfilled.stream().filter(Miss::isOfThisThread).toList();
 			this.unfilled.removeIf(Miss::isOfThisThread);
 			if (own.size() == 1) {

@@ -4,8 +4,8 @@
  * <em>wrapper</em> for each <em>covered</em> cache, one that takes part in eviction. The
  * wrapper sends each change to the other instances as an eviction.
  * <p>
- * A {@code put} can be a change or a <em>fill</em>, which stores a value that was loaded
- * after a miss and must send nothing. The store's recent misses tell the two apart. Start
+ * A {@code put} that follows a miss of its key is a <em>load</em>. Any other is sent with
+ * the digest of its value, so that an instance which holds an equal value keeps it. Start
  * at {@code DirectEvictionPostProcessor} for the wrapping, and at {@code DirectCache} for
  * the calls.
  */

@@ -102,7 +102,7 @@ public final class BroadcastCaches implements BeanFactoryAware, SmartInitializin
 		this.queues = new EvictionQueues(broadcast.statistics(), log);
 		EvictionProgress progress = new EvictionProgress(broadcast.cluster(), this.queues, broadcast.statistics());
 		this.order = new OrderedEvictions(broadcast, Audience.of(application), progress);
-		this.sender = new EvictionSender(broadcast, this.order, this.queues, this.timer, reactiveTransactions);
+		this.sender = new EvictionSender(broadcast, this.order, this.queues, reactiveTransactions);
 		this.receiver = new EvictionReceiver(broadcast, caches, this.queues, progress, this.order);
 		this.flushes = new Flushes(broadcast, this.order);
 	}

@@ -36,7 +36,7 @@ public record CoveredCache(Cache cache, GuardedStore store, boolean hasLoader) {
 
 		private final long began;
 
-		private @Nullable ValueOrigin miss;
+		private volatile @Nullable ValueOrigin miss;
 
 		View(GuardedStore store, boolean hasLoader, @Nullable ValueOrigin change) {
 			super(store, hasLoader);
@@ -52,7 +52,7 @@ public record CoveredCache(Cache cache, GuardedStore store, boolean hasLoader) {
 		@Override
 		public void put(Object key, @Nullable Object value) {
 			if (this.change != null) {
-				store().replace(key, value, this.change);
+				store().replace(key, value, null, this.change);
 			}
 			else {
 				// There is no miss if an error handler has ignored the read's failure

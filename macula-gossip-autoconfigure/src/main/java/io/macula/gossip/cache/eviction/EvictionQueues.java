@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import io.macula.gossip.broadcast.channel.Statistics;
 import io.macula.gossip.cache.key.KeyPattern;
 import io.macula.gossip.cache.key.KeySearch;
+import io.macula.gossip.cache.key.Mark;
 import io.macula.gossip.cache.key.UnreadableKeyException;
 import io.macula.gossip.cache.marks.ChangeLog;
 import io.macula.gossip.cache.marks.GuardedStore;
@@ -76,15 +77,16 @@ public final class EvictionQueues {
 	/**
 	 * Mark an entry as evicted in some caches, and queue its removal.
 	 * @param key an encoded {@link KeyPattern}, or {@link #ALL}
+	 * @param digest that of a value which may stay
 	 */
-	public void add(List<Cache> caches, byte[] key) {
+	public void add(List<Cache> caches, byte[] key, @Nullable String digest) {
 		KeyPattern pattern = decode(key, caches);
 		List<GuardedStore> stores = caches.stream().map(this.log::guard).toList();
 		List<Backlog> idle = new ArrayList<>(1);
 		List<Cache> overflowed = new ArrayList<>(0);
 		synchronized (this) {
 			Eviction eviction = new Eviction(pattern,
-					this.log.queued(stores, pattern, 1 + key.length / BYTES_OF_A_MARK));
+					this.log.queued(stores, pattern, digest, 1 + key.length / BYTES_OF_A_MARK));
 			for (GuardedStore store : stores) {
 				Backlog backlog = this.backlogs.get(store.identity());
 				if (backlog == null) {
@@ -166,7 +168,7 @@ public final class EvictionQueues {
 					store.removeQueued(Objects.requireNonNull(key.toKey()), eviction.position());
 				}
 				else {
-					search.add(key, eviction.position());
+					search.add(key, eviction.position(), null);
 				}
 			}
 			if (!search.isEmpty()) {
@@ -187,9 +189,9 @@ public final class EvictionQueues {
 	private void scan(GuardedStore store, KeySearch search) {
 		Stream<Object> stored = store.keys();
 		Assert.isTrue(stored != null, "the cache cannot be searched for a key");
-		stored.filter((key) -> search.find(key) != 0)
+		stored.filter((key) -> search.find(key) != Mark.NONE)
 			.toList()
-			.forEach((key) -> store.removeQueued(key, search.find(key)));
+			.forEach((key) -> store.removeQueued(key, search.find(key).position()));
 		search.unrecognized()
 			.stream()
 			.filter(UnreadableKeyException::mayExplain)

@@ -11,6 +11,7 @@ import io.macula.gossip.broadcast.channel.Item;
 import io.macula.gossip.broadcast.receive.Receiver;
 import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.cache.coverage.CacheFinder;
+import io.macula.gossip.cache.digest.ValueDigest;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -64,7 +65,9 @@ final class EvictionReceiver implements Receiver.Positioned {
 		}
 		this.stopping.remove(sender);
 		this.senders.add(sender);
-		this.queues.add(this.caches.find(item.name()::equals), item.payload());
+		String digest = item.headers().get(EvictionSender.DIGEST);
+		this.queues.add(this.caches.find(item.name()::equals), item.payload(),
+				(digest != null && digest.length() == ValueDigest.LENGTH) ? digest : null);
 	}
 
 	@Override
@@ -95,19 +98,17 @@ final class EvictionReceiver implements Receiver.Positioned {
 
 	@Override
 	public void stopping() {
-		this.order.sendHeld();
 		this.broadcast.send(STOPPING, this.order.audience());
 	}
 
 	@Override
 	public void awaitIdle(long deadline) throws InterruptedException {
-		this.order.sendHeld();
 		this.queues.awaitIdle(deadline);
 	}
 
 	void clearAll(String reason) {
 		List<Cache> all = this.caches.find((name) -> true);
-		this.queues.add(all, EvictionQueues.ALL);
+		this.queues.add(all, EvictionQueues.ALL, null);
 		if (!all.isEmpty()) {
 			logger.info("Cleared the caches %s, because %s"
 				.formatted(all.stream().map(Cache::getName).sorted().toList(), reason));

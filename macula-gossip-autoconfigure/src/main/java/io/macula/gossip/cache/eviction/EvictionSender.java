@@ -1,16 +1,16 @@
 package io.macula.gossip.cache.eviction;
 
 import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.channel.Item;
 import io.macula.gossip.broadcast.order.Transactions;
+import io.macula.gossip.cache.digest.ValueDigest;
 import io.macula.gossip.cache.key.KeyPattern;
 import io.macula.gossip.cache.key.UnreadableKeyException;
 import io.macula.gossip.cache.marks.GuardedStore;
@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EvictionSender {
 
-	private static final long HOLD_MILLIS = 50;
+	/** The header of an eviction that has the digest of the new value. */
+	static final String DIGEST = "digest";
 
 	private final Broadcast broadcast;
 
@@ -32,22 +33,20 @@ public final class EvictionSender {
 
 	private final EvictionQueues queues;
 
-	private final ScheduledExecutorService timer;
-
 	private final Supplier<Boolean> reactiveTransactions;
 
-	EvictionSender(Broadcast broadcast, OrderedEvictions order, EvictionQueues queues, ScheduledExecutorService timer,
+	EvictionSender(Broadcast broadcast, OrderedEvictions order, EvictionQueues queues,
 			Supplier<Boolean> reactiveTransactions) {
 		this.broadcast = broadcast;
 		this.order = order;
 		this.queues = queues;
-		this.timer = timer;
 		this.reactiveTransactions = reactiveTransactions;
 	}
 
 	/**
 	 * Send an eviction that has been made here. After a transaction it is made again,
-	 * because a reader may have cached the old row meanwhile.
+	 * because a reader may have cached the old row meanwhile. The transaction's own later
+	 * put stays.
 	 * @param key the key, or {@code null} for all
 	 * @param stores the covered stores that have changed
 	 * @param reactive holds the evictions of a reactive method
@@ -55,10 +54,13 @@ public final class EvictionSender {
 	public void evicted(String cache, @Nullable Object key, List<GuardedStore> stores,
 			@Nullable ReactiveEvictions reactive) {
 		Item item = item(cache, key);
-		afterCompletion(cache, reactive, () -> {
+		long position = this.queues.log().position();
+		afterCompletion(cache, reactive, (committed) -> {
 			send(item);
 			if (reactive != null || Transactions.isCompleted()) {
-				stores.forEach((store) -> drop(store, key));
+				stores.stream()
+					.filter((store) -> !store.holdsOnlyCopies().get())
+					.forEach((store) -> drop(store, key, committed ? position : Long.MAX_VALUE));
 			}
 		});
 	}
@@ -69,51 +71,31 @@ public final class EvictionSender {
 	 * @param puts the put in each covered store
 	 */
 	public void replaced(String cache, Object key, List<Replacement> puts, @Nullable ReactiveEvictions reactive) {
-		afterCompletion(cache, reactive, replacement(cache, key, puts, reactive != null));
+		replaced(item(cache, key), () -> null, puts, reactive);
 	}
 
 	/**
-	 * Like {@link #replaced}, for a put that the thread's next one may show to be a fill.
-	 * @param fill tells whether that has happened
+	 * Like {@link #replaced}, but an instance that holds an equal value keeps it.
+	 * @param digest that of the value when it was put, if it has one
 	 */
-	public void replacedUnless(Replacement put, BooleanSupplier fill) {
-		String cache = put.store().cache().getName();
-		if (Transactions.isActive()) {
-			Runnable replacement = replacement(cache, put.key(), List.of(put), false);
-			afterCompletion(cache, null, () -> runUnless(fill, replacement));
-			return;
-		}
-		Item item = item(cache, put.key());
-		if (this.order.hold(() -> runUnless(fill, () -> transmit(item)))) {
-			try {
-				this.timer.schedule(this.order::sendHeld, HOLD_MILLIS, TimeUnit.MILLISECONDS);
-			}
-			catch (RejectedExecutionException | Error ex) {
-				this.order.sendHeld();
-			}
-		}
+	public void put(String cache, Object key, @Nullable Object value, @Nullable String digest, List<Replacement> puts) {
+		// The transaction may change the object after its put
+		boolean deferred = digest != null && Transactions.isActive();
+		replaced(item(cache, key), () -> (!deferred || Objects.equals(digest, ValueDigest.of(value))) ? digest : null,
+				puts, null);
 	}
 
-	private static void runUnless(BooleanSupplier condition, Runnable action) {
-		if (!condition.getAsBoolean()) {
-			action.run();
-		}
-	}
-
-	private Runnable replacement(String cache, Object key, List<Replacement> puts, boolean reactive) {
-		Item item = item(cache, key);
-		return () -> {
-			send(item);
-			if (reactive || Transactions.isCompleted()) {
-				puts.forEach(this::commit);
+	private void replaced(Item item, Supplier<@Nullable String> digests, List<Replacement> puts,
+			@Nullable ReactiveEvictions reactive) {
+		afterCompletion(item.name(), reactive, (committed) -> {
+			String digest = digests.get();
+			send((digest != null) ? new Item(item.name(), item.payload(), Map.of(DIGEST, digest)) : item);
+			if (reactive != null || Transactions.isCompleted()) {
+				puts.stream()
+					.filter((put) -> !put.commit(digest))
+					.forEach((put) -> drop(put.store(), put.key(), Long.MAX_VALUE));
 			}
-		};
-	}
-
-	private void commit(Replacement put) {
-		if (!put.commit()) {
-			drop(put.store(), put.key());
-		}
+		});
 	}
 
 	/**
@@ -123,15 +105,15 @@ public final class EvictionSender {
 	 */
 	public void evictEarly(GuardedStore store, @Nullable Object key) {
 		Item item = item(store.cache().getName(), key);
-		this.order.afterCompletion(() -> {
+		this.order.afterCompletion((committed) -> {
 			send(item);
-			drop(store, key);
+			drop(store, key, Long.MAX_VALUE);
 		});
 	}
 
-	private void afterCompletion(String cache, @Nullable ReactiveEvictions reactive, Runnable send) {
+	private void afterCompletion(String cache, @Nullable ReactiveEvictions reactive, Consumer<Boolean> send) {
 		if (reactive != null) {
-			reactive.execute(() -> Transactions.afterCompletion(send));
+			reactive.execute(() -> Transactions.afterCompletion(() -> send.accept(false)));
 		}
 		else if (!this.order.afterCompletion(send) && this.reactiveTransactions.get()) {
 			limitation(
@@ -143,18 +125,13 @@ public final class EvictionSender {
 	/**
 	 * Plain Spring does nothing at this point, so the caller must not wait for a load.
 	 */
-	private void drop(GuardedStore store, @Nullable Object key) {
-		if (!store.drop(key)) {
-			this.queues.add(List.of(store.cache()), EvictionQueues.ALL);
+	private void drop(GuardedStore store, @Nullable Object key, long position) {
+		if (!store.drop(key, position)) {
+			this.queues.add(List.of(store.cache()), EvictionQueues.ALL, null);
 		}
 	}
 
 	private void send(Item item) {
-		this.order.sendHeld();
-		transmit(item);
-	}
-
-	private void transmit(Item item) {
 		this.broadcast.send(item, this.order.audience())
 			.thenAccept((receipt) -> receipt.unreachable().forEach(this::warnOfUnreachable));
 	}

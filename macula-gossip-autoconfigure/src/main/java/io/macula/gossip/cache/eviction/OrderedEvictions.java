@@ -1,11 +1,10 @@
 package io.macula.gossip.cache.eviction;
 
-import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Queue;
 import java.util.Set;
+import java.util.function.Consumer;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Broadcast;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class OrderedEvictions implements Evictions {
 
 	/** The sends that wait for the end of this thread's transactions. */
-	private static final ThreadLocal<Set<Runnable>> owed = ThreadLocal
+	private static final ThreadLocal<Set<Consumer<Boolean>>> owed = ThreadLocal
 		.withInitial(() -> Collections.synchronizedSet(new LinkedHashSet<>()));
 
 	private final Broadcast broadcast;
@@ -32,11 +31,6 @@ final class OrderedEvictions implements Evictions {
 	private final Audience instances;
 
 	private final EvictionProgress progress;
-
-	/** The sends that wait for a moment, because they may turn out to be unnecessary. */
-	private final Queue<Runnable> held = new ArrayDeque<>();
-
-	private volatile boolean holding;
 
 	OrderedEvictions(Broadcast broadcast, Audience instances, EvictionProgress progress) {
 		this.broadcast = broadcast;
@@ -47,41 +41,20 @@ final class OrderedEvictions implements Evictions {
 	/**
 	 * Send an eviction when the transaction ends, and also before an event that the
 	 * transaction publishes earlier.
+	 * @param send takes whether the transaction has been committed
 	 * @return whether there is a transaction
 	 */
-	boolean afterCompletion(Runnable send) {
+	boolean afterCompletion(Consumer<Boolean> send) {
 		if (!Transactions.isActive()) {
-			return Transactions.afterCompletion(send);
+			send.accept(false);
+			return false;
 		}
-		Set<Runnable> sends = owed.get();
+		Set<Consumer<Boolean>> sends = owed.get();
 		sends.add(send);
-		return Transactions.afterCompletion(() -> {
+		return Transactions.afterOutcome((committed) -> {
 			sends.remove(send);
-			send.run();
+			send.accept(committed);
 		});
-	}
-
-	/**
-	 * Keep a send until {@link #sendHeld()}, which precedes each event and eviction.
-	 * @return whether it is the only one
-	 */
-	boolean hold(Runnable send) {
-		synchronized (this.held) {
-			this.held.add(send);
-			this.holding = true;
-			return this.held.size() == 1;
-		}
-	}
-
-	void sendHeld() {
-		if (this.holding) {
-			synchronized (this.held) {
-				while (!this.held.isEmpty()) {
-					this.held.remove().run();
-				}
-				this.holding = false;
-			}
-		}
 	}
 
 	@Override
@@ -91,12 +64,11 @@ final class OrderedEvictions implements Evictions {
 
 	@Override
 	public void sendOwed() {
-		sendHeld();
 		CachedCall.evictEarly();
 		if (Transactions.isActive()) {
-			List<Runnable> sends = List.copyOf(owed.get());
+			List<Consumer<Boolean>> sends = List.copyOf(owed.get());
 			owed.get().clear();
-			sends.forEach(Runnable::run);
+			sends.forEach((send) -> send.accept(false));
 		}
 	}
 

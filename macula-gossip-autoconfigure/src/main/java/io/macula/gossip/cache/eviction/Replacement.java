@@ -35,8 +35,8 @@ public record Replacement(GuardedStore store, Object key, ValueOrigin origin, Re
 	 * @return {@code false} if another change or a load has followed the put, so that the
 	 * entry may hold the old row
 	 */
-	boolean commit() {
-		boolean outdated = this.store.markAndTest(this.key, this.origin).outdated();
+	boolean commit(@Nullable String digest) {
+		boolean outdated = this.store.markAndTest(this.key, digest, this.origin).outdated();
 		if (this.loads == null) {
 			return !outdated;
 		}

@@ -16,8 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeySearch {
 
-	/** With the position of the latest change of each. */
-	private final Map<KeyPattern, Long> wanted = new ConcurrentHashMap<>();
+	private final Map<KeyPattern, Mark> wanted = new ConcurrentHashMap<>();
 
 	/**
 	 * The scalars in the patterns. Nearly every key has one that is not among them, and
@@ -38,15 +37,18 @@ public final class KeySearch {
 	 */
 	private volatile @Nullable Checked comparableRecord;
 
-	private volatile long last;
+	/** Stands for all the changes. */
+	private volatile Mark last = Mark.NONE;
 
 	/**
-	 * Add an evicted key.
-	 * @param position the position of its eviction, above 0 and those before
+	 * Add a changed key.
+	 * @param position the position of its change, above 0 and those before
+	 * @param digest that of the value which was put, if known
 	 */
-	public void add(KeyPattern pattern, long position) {
-		this.wanted.put(normalize(pattern), position);
-		this.last = position;
+	public void add(KeyPattern pattern, long position, @Nullable String digest) {
+		this.wanted.compute(normalize(pattern),
+				(same, before) -> Objects.requireNonNullElse(before, Mark.NONE).then(position, Mark.NO_THREAD, digest));
+		this.last = this.last.then(position, Mark.NO_THREAD, null);
 	}
 
 	/**
@@ -88,13 +90,13 @@ public final class KeySearch {
 	}
 
 	/**
-	 * Return the position of the latest eviction that may match a key, or else 0.
+	 * Return the latest change that may match a key.
 	 * @throws RuntimeException if the key cannot be read
 	 */
-	public long find(@Nullable Object key) {
+	public Mark find(@Nullable Object key) {
 		return switch (screen(key, 0)) {
-			case NONE -> 0;
-			case POSSIBLE -> this.wanted.getOrDefault(describe(key), 0L);
+			case NONE -> Mark.NONE;
+			case POSSIBLE -> this.wanted.getOrDefault(describe(key), Mark.NONE);
 			case ASSUMED -> this.last;
 		};
 	}
@@ -102,9 +104,9 @@ public final class KeySearch {
 	/**
 	 * Like {@link #find}, but a key that cannot be read matches every eviction.
 	 */
-	public long latest(Object key) {
+	public Mark latest(Object key) {
 		try {
-			return (this.last != 0) ? find(key) : 0;
+			return (this.last != Mark.NONE) ? find(key) : Mark.NONE;
 		}
 		catch (RuntimeException ex) {
 			return this.last;
@@ -112,7 +114,7 @@ public final class KeySearch {
 	}
 
 	private Match screen(@Nullable Object key, int depth) {
-		long position = this.last;
+		long position = this.last.position();
 		Checked checked = this.comparableRecord;
 		if (depth == 0 && key != null && checked != null && checked.type() == key.getClass()
 				&& checked.position() == position) {

@@ -84,12 +84,14 @@ public final class ChangeLog {
 	/**
 	 * Mark a change whose removal is queued, at the same position in several stores.
 	 * @param key the key, or {@code null} for all
+	 * @param digest that of the value which was put, if known
 	 * @param weight how many marks of a short key it counts as
 	 * @return its position
 	 */
-	public synchronized long queued(List<GuardedStore> stores, @Nullable KeyPattern key, int weight) {
+	public synchronized long queued(List<GuardedStore> stores, @Nullable KeyPattern key, @Nullable String digest,
+			int weight) {
 		long next = this.position + 1;
-		stores.forEach((store) -> store.marks().queued(key, next));
+		stores.forEach((store) -> store.marks().queued(key, next, digest));
 		this.lastReceived = next;
 		return publish(next, weight * stores.size());
 	}
@@ -100,9 +102,9 @@ public final class ChangeLog {
 	 * @param author the id of that thread, or of its reactive call
 	 * @return its position
 	 */
-	synchronized long changed(Marks marks, @Nullable Object key, long author) {
+	synchronized long changed(Marks marks, @Nullable Object key, long author, @Nullable String digest) {
 		long next = this.position + 1;
-		marks.add(key, next, author);
+		marks.add(key, next, author, digest);
 		return publish(next, 1);
 	}
 

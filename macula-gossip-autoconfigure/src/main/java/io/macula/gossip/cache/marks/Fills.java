@@ -3,6 +3,7 @@ package io.macula.gossip.cache.marks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -11,6 +12,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
+import io.macula.gossip.cache.key.Mark;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  * entry. Thread-safe.
  */
 final class Fills {
-
-	/** The age of a late start that counts as older than every transaction. */
-	static final long ANY_AGE = -1;
 
 	private final Map<Object, Fill> fills = new ConcurrentHashMap<>();
 
@@ -78,12 +77,13 @@ final class Fills {
 	 * Join the fill of a key.
 	 * @param since a change after this position outdates the fill
 	 * @param member the thread that makes the call
+	 * @param digest that of the value which it stores, if known
 	 */
-	Fill join(Object key, long since, Thread member) {
+	Fill join(Object key, long since, Thread member, @Nullable String digest) {
 		this.joined.incrementAndGet();
 		while (true) {
-			Fill fill = this.fills.computeIfAbsent(key, (absent) -> new Fill(key, since));
-			if (fill.add(since, member)) {
+			Fill fill = this.fills.computeIfAbsent(key, (absent) -> new Fill(key, since, digest));
+			if (fill.add(since, member, digest)) {
 				return fill;
 			}
 		}
@@ -125,17 +125,20 @@ final class Fills {
 		/** Changes whenever the last member has to check the fill again. */
 		private int version;
 
-		private long oldestLateStart = Long.MAX_VALUE;
+		/** The digest of every member's value. A put of that value outdates none. */
+		private volatile @Nullable String digest;
 
 		private boolean closed;
 
-		private Fill(Object key, long since) {
+		private Fill(Object key, long since, @Nullable String digest) {
+			this.digest = digest;
 			this.key = key;
 			this.since = since;
 		}
 
-		private synchronized boolean add(long since, Thread member) {
+		private synchronized boolean add(long since, Thread member, @Nullable String digest) {
 			if (!this.closed) {
+				this.digest = Objects.equals(this.digest, digest) ? digest : null;
 				this.since = Math.min(this.since, since);
 				this.members.add(member);
 				this.version++;
@@ -155,16 +158,10 @@ final class Fills {
 
 		/**
 		 * A member is about to store a value that is already outdated.
-		 * @param position the position that its value is from
 		 */
-		synchronized void startLate(long position) {
-			this.oldestLateStart = Math.min(this.oldestLateStart, position);
+		synchronized void startLate() {
 			outdate();
 			Fills.this.lateStarts.incrementAndGet();
-		}
-
-		synchronized boolean hasLateStartBefore(long position) {
-			return this.oldestLateStart < position;
 		}
 
 		/**
@@ -189,8 +186,8 @@ final class Fills {
 		 */
 		boolean isOutdatedFor(long began) {
 			long since = this.since;
-			return this.outdated
-					|| (since < began && Fills.this.marks.changedSince(since, this.key, ValueOrigin.NO_THREAD));
+			return this.outdated || (since < began && Fills.this.marks.changedSince(since, this.key, Mark.NO_THREAD,
+					(put) -> put.equals(this.digest)));
 		}
 
 		void awaitEnd() {

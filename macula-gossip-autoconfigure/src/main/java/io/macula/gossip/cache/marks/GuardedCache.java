@@ -7,10 +7,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
+import io.macula.gossip.cache.key.Mark;
 import io.macula.gossip.cache.store.CacheStore;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.support.AbstractValueAdaptingCache;
 import org.springframework.cache.support.NoOpCache;
 
 /**
@@ -68,16 +70,21 @@ public abstract class GuardedCache implements Cache {
 		long lateStarts = this.store.fills().lateStarts();
 		ValueWrapper value = this.hasLoader ? readThrough(key, () -> this.cache.get(key))
 				: isReadable(key) ? this.cache.get(key) : null;
-		return result(key, value, began, lateStarts);
+		return (value != null && isStillReadable(key, lateStarts)) ? value : keptOrMissed(key, began);
 	}
 
 	@Override
+	@SuppressWarnings("unchecked")
 	public final <T> @Nullable T get(Object key, @Nullable Class<T> type) {
 		long began = begin();
 		long lateStarts = this.store.fills().lateStarts();
 		T value = this.hasLoader ? readThrough(key, () -> this.cache.get(key, type))
 				: isReadable(key) ? this.cache.get(key, type) : null;
-		return result(key, value, began, lateStarts);
+		if (value != null && isStillReadable(key, lateStarts)) {
+			return value;
+		}
+		ValueWrapper kept = keptOrMissed(key, began);
+		return (kept != null) ? (T) kept.get() : null;
 	}
 
 	@Override
@@ -89,10 +96,24 @@ public abstract class GuardedCache implements Cache {
 			value = null;
 		}
 		// A future can also complete with a miss
-		if (value == null || !value.isDone() || value.isCompletedExceptionally() || value.join() == null) {
-			missed(key, new ValueOrigin(began, ValueOrigin.NO_THREAD, transactions().ofAsynchronousLoad()));
+		if (value != null && value.isDone() && !value.isCompletedExceptionally() && value.join() != null) {
+			return value;
 		}
-		return value;
+		ValueWrapper kept = keptOrMissed(key, began);
+		if (kept != null) {
+			boolean plain = this.cache instanceof AbstractValueAdaptingCache adapter && !adapter.isAllowNullValues();
+			return CompletableFuture.completedFuture(plain ? kept.get() : kept);
+		}
+		CompletableFuture<Optional<ValueOrigin>> subscriber = ReactiveStarts.ofSubscriber();
+		if (subscriber == null) {
+			return value;
+		}
+		ValueOrigin origin = ValueOrigin.at(began).and(transactions().ofThisThread());
+		subscriber.thenAccept((start) -> missed(key, origin.and(start.orElse(null))));
+		// Only the subscriber can show whether the value is its own
+		return (value == null && KeptValues.exist()
+				&& transactions().reactive().anyMatch((start) -> this.store.kept(key, start) != null))
+						? subscriber.thenApply((start) -> this.store.kept(key, start.orElse(null))) : value;
 	}
 
 	private long begin() {
@@ -123,24 +144,34 @@ public abstract class GuardedCache implements Cache {
 	 * needs a key which has changed at some time.
 	 */
 	private boolean isStillReadable(Object key, long lateStarts) {
-		return this.store.fills().lateStarts() == lateStarts || !this.store.isOutdated(key, ValueOrigin.at(0));
+		return this.store.fills().lateStarts() == lateStarts || this.hasLoader
+				|| !this.store.marks().changedSince(0, key, Mark.NO_THREAD, Mark.NO_VALUE);
 	}
 
-	private <T> @Nullable T result(Object key, @Nullable T value, long began, long lateStarts) {
-		if (value != null && (this.hasLoader || isStillReadable(key, lateStarts))) {
-			return value;
+	private @Nullable ValueWrapper keptOrMissed(Object key, long began) {
+		ValueOrigin transaction = transactions().ofThisThread();
+		ValueWrapper kept = this.store.kept(key, transaction);
+		if (kept == null || kept.get() == null) {
+			missed(key, ValueOrigin.at(began).and(transaction));
 		}
-		missed(key, new ValueOrigin(began, ValueOrigin.NO_THREAD, transactions().ofThisThread()));
-		return null;
+		return kept;
+	}
+
+	private @Nullable ValueWrapper kept(Object key) {
+		if (!KeptValues.exist()) {
+			return null;
+		}
+		begin();
+		return this.store.kept(key, transactions().ofThisThread());
 	}
 
 	/**
 	 * Read from a store that has its own loader. Nothing shows whether the store calls
-	 * it, so each read counts as a load.
+	 * it, so each read counts as a load, and no transaction's age can apply.
 	 */
 	private <T> @Nullable T readThrough(Object key, Supplier<@Nullable T> read) {
 		while (true) {
-			Load load = new Load(this.store, key, transactions().ofThisThread());
+			Load load = new Load(this.store, key);
 			try {
 				if (!load.prepare()) {
 					this.store.remove(key);
@@ -158,20 +189,25 @@ public abstract class GuardedCache implements Cache {
 	}
 
 	@Override
+	@SuppressWarnings("unchecked")
 	public final <T> @Nullable T get(Object key, Callable<T> loader) {
 		if (this.hasLoader) {
 			return readThrough(key, () -> this.cache.get(key, loader));
 		}
+		ValueWrapper kept = kept(key);
+		if (kept != null) {
+			return (T) kept.get();
+		}
 		while (true) {
-			Load load = new Load(this.store, key, transactions().ofThisThread());
+			Load load = new Load(this.store, key);
 			try {
 				if (!load.prepare()) {
 					return new NoOpCache(getName()).get(key, loader);
 				}
 				AtomicReference<@Nullable T> own = new AtomicReference<>();
 				T value = this.cache.get(key, () -> {
-					load.begin();
-					own.set(loader.call());
+					load.begin(transactions().ofThisThread());
+					own.set(load.keep(loader.call()));
 					return own.get();
 				});
 				if (!load.overlapsALateStart()) {
@@ -189,18 +225,23 @@ public abstract class GuardedCache implements Cache {
 	}
 
 	@Override
+	@SuppressWarnings("unchecked")
 	public final <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
-		ValueOrigin transaction = transactions().ofAsynchronousLoad();
+		ValueWrapper kept = kept(key);
+		if (kept != null) {
+			return CompletableFuture.completedFuture((T) kept.get());
+		}
+		ValueOrigin transaction = transactions().ofThisThread();
 		if (!CacheStore.isCaffeine(getNativeCache())) {
 			// The caller may cancel its stage, which would skip the actions
 			return retrieveInBackground(key, loader, transaction).copy();
 		}
 		// Caffeine stores the future at once, and holds no lock until it completes
 		while (true) {
-			Load load = new Load(this.store, key, transaction);
+			Load load = new Load(this.store, key);
 			load.setNonBlocking();
 			try {
-				CompletableFuture<T> value = load.prepare() ? retrieve(key, loader, load) : loader.get();
+				CompletableFuture<T> value = load.prepare() ? retrieve(key, loader, load, transaction) : loader.get();
 				if (load.hasLoaded()) {
 					this.store.listUntilComplete(key, value);
 				}
@@ -220,11 +261,12 @@ public abstract class GuardedCache implements Cache {
 	 */
 	private <T> CompletableFuture<T> retrieveInBackground(Object key, Supplier<CompletableFuture<T>> loader,
 			@Nullable ValueOrigin transaction) {
-		Load load = new Load(this.store, key, transaction);
+		Load load = new Load(this.store, key);
 		CompletableFuture<T> value;
 		try {
-			value = load.joinIfReady() ? retrieve(key, loader, load) : CompletableFuture.supplyAsync(load::prepare)
-				.thenCompose((prepared) -> prepared ? retrieve(key, loader, load) : loader.get());
+			value = load.joinIfReady() ? retrieve(key, loader, load, transaction)
+					: CompletableFuture.supplyAsync(load::prepare)
+						.thenCompose((prepared) -> prepared ? retrieve(key, loader, load, transaction) : loader.get());
 		}
 		catch (RuntimeException | Error ex) {
 			load.end();
@@ -234,10 +276,11 @@ public abstract class GuardedCache implements Cache {
 			.thenCompose((result) -> load.isValid() ? value : retrieveInBackground(key, loader, transaction));
 	}
 
-	private <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader, Load load) {
+	private <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader, Load load,
+			@Nullable ValueOrigin transaction) {
 		return this.cache.retrieve(key, () -> {
-			load.begin();
-			return loader.get();
+			load.begin(transaction);
+			return (transaction != null) ? loader.get().thenApply(load::keep) : loader.get();
 		});
 	}
 
@@ -250,12 +293,13 @@ public abstract class GuardedCache implements Cache {
 	 */
 	protected final @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value,
 			@Nullable ValueOrigin origin) {
-		Load load = new Load(this.store, key, origin);
+		Load load = new Load(this.store, key);
 		try {
 			if (!load.prepare()) {
 				this.store.remove(key);
 			}
-			load.beginToStore();
+			load.beginToStore(origin, GuardedStore.digestOf(value));
+			load.keep(value);
 			Optional<ValueWrapper> present = this.store.write(key,
 					() -> Optional.ofNullable(this.cache.putIfAbsent(key, value)));
 			this.store.noteLoad(key, () -> origin != null && present.isEmpty());

@@ -1,13 +1,18 @@
 package io.macula.gossip.cache.marks;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
+import io.macula.gossip.cache.digest.ValueDigest;
+import io.macula.gossip.cache.key.Mark;
 import io.macula.gossip.cache.store.CacheMemory;
 import io.macula.gossip.cache.store.CacheStore;
 import io.macula.gossip.cache.store.LocalChanges;
@@ -80,45 +85,71 @@ public final class GuardedStore {
 		return !this.fills.isEmpty();
 	}
 
-	public void setReadByAnnotation() {
-		this.state.readByAnnotation().set(true);
-	}
-
 	/**
 	 * Return whether a {@code @Cacheable} method has used this store.
 	 */
-	public boolean isReadByAnnotation() {
-		return this.state.readByAnnotation().get();
-	}
-
-	public boolean isOutdated(Object key, ValueOrigin origin) {
-		return this.marks.outdates(key, origin);
+	public AtomicBoolean readByAnnotation() {
+		return this.state.readByAnnotation();
 	}
 
 	/**
-	 * Store a loaded value, unless it is outdated.
+	 * Return whether this store cannot reload a value that was put.
+	 */
+	public AtomicBoolean holdsOnlyCopies() {
+		return this.state.holdsOnlyCopies();
+	}
+
+	/**
+	 * Return a test for a value's digest, which computes that only if it is asked.
+	 */
+	static Predicate<String> digestOf(@Nullable Object value) {
+		return (digest) -> digest.equals(ValueDigest.of(value));
+	}
+
+	/**
+	 * Store an annotation's loaded value, unless it is outdated.
 	 */
 	public void fill(Object key, @Nullable Object value, ValueOrigin origin) {
 		Fills.Fill other = this.fills.of(key);
-		if (!isOutdated(key, origin) && (other == null || !other.isOutdated())) {
+		if (!this.marks.outdates(key, origin, digestOf(value)) && (other == null || !other.isOutdated())) {
 			putLoaded(key, value, origin);
+		}
+		else {
+			keep(key, value, origin);
 		}
 	}
 
 	/**
-	 * Put a value, and remove it again if it is outdated. A writer or a listener gets it
-	 * either way.
+	 * Put a loaded value, and remove it again if it is outdated. That is no reason to
+	 * lose an equal entry. A writer gets the value either way.
 	 */
-	public void put(Object key, @Nullable Object value, ValueOrigin origin) {
-		put(key, value, this.log.position(), () -> isOutdated(key, origin));
+	public void putLoaded(Object key, @Nullable Object value, ValueOrigin origin) {
+		BooleanSupplier outdated = () -> this.marks.outdates(key, origin, digestOf(value));
+		if (outdated.getAsBoolean() && !this.memory.hasWriter() && holds(key, ValueDigest.of(value))) {
+			return;
+		}
+		noteLoad(key, () -> true);
+		if (!put(key, value, null, this.log.position(), outdated)) {
+			keep(key, value, origin);
+		}
 	}
 
 	/**
-	 * Like {@link #put}, for a value that was loaded after a miss.
+	 * Put a value that is neither a load nor a change.
 	 */
-	public void putLoaded(Object key, @Nullable Object value, ValueOrigin origin) {
-		noteLoad(key, () -> true);
-		put(key, value, origin);
+	public void put(Object key, @Nullable Object value) {
+		put(key, value, null, this.log.position(), () -> false);
+	}
+
+	void keep(Object key, @Nullable Object value, ValueOrigin origin) {
+		if (origin.kept() != null) {
+			origin.kept().put(this.marks, key, value, origin.position());
+		}
+	}
+
+	Cache.@Nullable ValueWrapper kept(Object key, @Nullable ValueOrigin transaction) {
+		return (transaction != null && transaction.kept() != null && KeptValues.exist())
+				? transaction.kept().get(this.marks, key) : null;
 	}
 
 	/**
@@ -143,37 +174,43 @@ public final class GuardedStore {
 	}
 
 	/**
-	 * Put a changed value, which outdates the loads in progress.
+	 * Put a changed value, which outdates the loads of other values.
+	 * @param digest that of the value, if known
 	 */
-	public void replace(Object key, @Nullable Object value, ValueOrigin origin) {
-		Change change = markAndTest(key, origin);
+	public void replace(Object key, @Nullable Object value, @Nullable String digest, ValueOrigin origin) {
+		Change change = markAndTest(key, digest, origin);
 		Reloads.Watch watch = this.state.reloads().of(key);
 		if (watch != null) {
 			watch.put(change.position());
 		}
-		put(key, value, change.position(),
-				() -> change.outdated() || this.marks.changedSince(change.position(), key, ValueOrigin.NO_THREAD));
+		put(key, value, digest, change.position(), () -> change.outdated()
+				|| this.marks.changedSince(change.position(), key, Mark.NO_THREAD, (put) -> put.equals(digest)));
 	}
 
 	/**
-	 * Mark a change, and find out whether another change of the key has come since its
+	 * Mark a put, and find out whether another change of the key has come since its
 	 * origin.
 	 */
-	public Change markAndTest(Object key, ValueOrigin origin) {
+	public Change markAndTest(Object key, @Nullable String digest, ValueOrigin origin) {
 		synchronized (this.log) {
-			boolean outdated = isOutdated(key, origin);
-			return new Change(this.log.changed(this.marks, key, origin.author()), outdated);
+			boolean outdated = this.marks.outdates(key, origin, (put) -> put.equals(digest));
+			return new Change(this.log.changed(this.marks, key, origin.author(), digest), outdated);
 		}
 	}
 
-	private void put(Object key, @Nullable Object value, long position, BooleanSupplier outdated) {
-		Fills.Fill fill = this.fills.join(key, position, Thread.currentThread());
+	/**
+	 * Put a value, and return whether it was current.
+	 */
+	private boolean put(Object key, @Nullable Object value, @Nullable String digest, long position,
+			BooleanSupplier outdated) {
+		Fills.Fill fill = this.fills.join(key, position, Thread.currentThread(), digest);
 		try {
 			// After joining, so that a change either shows here or finds the fill
-			if (outdated.getAsBoolean()) {
-				fill.startLate(Fills.ANY_AGE);
+			boolean late = outdated.getAsBoolean();
+			if (late) {
+				fill.startLate();
 			}
-			long pending = this.marks.pending(key);
+			long pending = this.marks.pending(key, Mark.NO_VALUE);
 			write(key, () -> {
 				this.cache.put(key, value);
 				return true;
@@ -181,6 +218,7 @@ public final class GuardedStore {
 			if (pending != 0) {
 				this.state.cleaned().add(key, pending);
 			}
+			return !late;
 		}
 		finally {
 			leave(key, fill, Thread.currentThread());
@@ -203,7 +241,7 @@ public final class GuardedStore {
 	 * @param key the key, or {@code null} for all
 	 */
 	public void mark(@Nullable Object key) {
-		this.log.changed(this.marks, key, Thread.currentThread().getId());
+		this.log.changed(this.marks, key, Thread.currentThread().getId(), null);
 	}
 
 	/**
@@ -212,18 +250,21 @@ public final class GuardedStore {
 	 * transaction.
 	 */
 	<T> T write(@Nullable Object key, Supplier<T> change) {
-		return LocalChanges.runSentByCaller(this.cache.getName(), key,
-				this.memory.hasWriter() ? () -> this.state.clears().write(change, () -> drop(null)) : change);
+		return LocalChanges.runSentByCaller(this.cache.getName(), key, this.memory.hasWriter()
+				? () -> this.state.clears().write(change, () -> drop(null, Long.MAX_VALUE)) : change);
 	}
 
 	/**
 	 * Mark a change and drop the entry from memory, without waiting for its load.
 	 * @param key the key, or {@code null} for all
+	 * @param position an entry stays if this thread's transaction has put it after this
+	 * position, because the commit of that put checks it
 	 * @return {@code false} if the store cannot be cleared without waiting
 	 */
-	public boolean drop(@Nullable Object key) {
+	public boolean drop(@Nullable Object key, long position) {
 		mark(key);
-		if (this.memory.hasWriter() || (key == null && this.fills.isEmpty())) {
+		Reloads reloads = this.state.reloads();
+		if (this.memory.hasWriter() || (key == null && this.fills.isEmpty() && reloads.isEmpty())) {
 			clear();
 			return true;
 		}
@@ -231,7 +272,7 @@ public final class GuardedStore {
 		if (stored == null) {
 			return false;
 		}
-		stored.toList().forEach(this::removeUnlessFilling);
+		stored.filter((each) -> !reloads.isPutByThisThread(each, position)).toList().forEach(this::removeUnlessFilling);
 		return true;
 	}
 
@@ -261,11 +302,20 @@ public final class GuardedStore {
 
 	/**
 	 * Return the position of a key's change if its old entry may still be in the store,
-	 * or else 0.
+	 * or else 0. An entry is not old if it has the value that was put.
 	 */
 	long pending(Object key) {
-		long change = this.marks.pending(key);
-		return (change == 0 || this.state.cleaned().includes(key, change)) ? 0 : change;
+		long change = this.marks.pending(key, Mark.NO_VALUE);
+		return (change == 0 || this.state.cleaned().includes(key, change) || holdsTheNewValue(key)) ? 0 : change;
+	}
+
+	private boolean holdsTheNewValue(Object key) {
+		return this.marks.pending(key, (digest) -> holds(key, digest)) == 0;
+	}
+
+	private boolean holds(Object key, @Nullable String digest) {
+		Cache.ValueWrapper entry = (digest != null) ? this.memory.peek(key) : null;
+		return entry != null && Objects.equals(digest, ValueDigest.of(entry.get()));
 	}
 
 	/**
@@ -286,7 +336,7 @@ public final class GuardedStore {
 	 * @param change the position of the change
 	 */
 	public void removeQueued(Object key, long change) {
-		this.state.cleaned().clean(key, change, () -> true, () -> removeUnlessFilling(key));
+		this.state.cleaned().clean(key, change, () -> true, () -> !holdsTheNewValue(key) && removeUnlessFilling(key));
 	}
 
 	/**

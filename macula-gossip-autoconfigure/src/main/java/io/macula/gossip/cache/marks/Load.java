@@ -1,5 +1,8 @@
 package io.macula.gossip.cache.marks;
 
+import java.util.function.Predicate;
+
+import io.macula.gossip.cache.key.Mark;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +18,6 @@ final class Load {
 
 	private final Object key;
 
-	private final @Nullable ValueOrigin transaction;
-
 	private final Thread caller = Thread.currentThread();
 
 	private final long began;
@@ -29,18 +30,15 @@ final class Load {
 
 	private boolean loaded;
 
-	/** Whether this is a late start that may have got another member's value. */
-	private boolean late;
-
-	private boolean unprepared;
+	/** The origin of a value that is outdated before it is stored. */
+	private @Nullable ValueOrigin late;
 
 	private boolean nonBlocking;
 
-	Load(GuardedStore store, Object key, @Nullable ValueOrigin transaction) {
+	Load(GuardedStore store, Object key) {
 		store.log().lease().check();
 		this.store = store;
 		this.key = key;
-		this.transaction = transaction;
 		this.began = store.log().position();
 		this.lateStarts = store.fills().lateStarts();
 	}
@@ -78,7 +76,6 @@ final class Load {
 			Fills.Fill other = this.store.fills().of(this.key);
 			if (other != null && other.isOutdatedFor(this.began)) {
 				if ((this.nonBlocking && other.isBlocking()) || this.store.fills().includesCurrentThread()) {
-					this.unprepared = true;
 					return false;
 				}
 				other.awaitEnd();
@@ -101,7 +98,7 @@ final class Load {
 	private Fills.Fill join() {
 		Fills.Fill fill = this.fill;
 		if (fill == null) {
-			fill = this.store.fills().join(this.key, this.store.log().position(), this.caller);
+			fill = this.store.fills().join(this.key, this.store.log().position(), this.caller, null);
 			this.fill = fill;
 		}
 		return fill;
@@ -109,48 +106,50 @@ final class Load {
 
 	/**
 	 * The loader is about to be called.
+	 * @param transaction the start of the transaction whose rows it reads
 	 */
-	void begin() {
-		beginToStore();
+	void begin(@Nullable ValueOrigin transaction) {
+		beginToStore(ValueOrigin.at(this.store.log().position()).and(transaction), Mark.NO_VALUE);
 		this.store.noteLoad(this.key, () -> true);
 	}
 
 	/**
 	 * The caller is about to store a value, unless there is one.
+	 * @param value tests whether a digest is that of the value
 	 */
-	void beginToStore() {
+	void beginToStore(@Nullable ValueOrigin origin, Predicate<String> value) {
 		this.loaded = true;
-		enter(Fills.ANY_AGE);
+		Fills.Fill fill = enter();
+		if (this.store.marks().outdates(this.key, origin, value)) {
+			this.late = origin;
+			fill.startLate();
+		}
 	}
 
 	/**
 	 * The store may call its own loader, which nothing shows.
 	 */
 	void beginUnseen() {
-		this.late = enter(age());
-		// A read that cannot wait would repeat itself in the same fill
-		this.loaded = this.late && this.unprepared;
+		enter();
 		this.store.noteLoad(this.key, () -> !this.store.memory().contains(this.key));
 	}
 
-	private long age() {
-		return (this.transaction != null) ? this.transaction.position() : this.began;
-	}
-
-	/**
-	 * Join the fill as a member that may store a value, and return whether it starts
-	 * late.
-	 */
-	private boolean enter(long age) {
+	private Fills.Fill enter() {
 		Fills.Fill fill = join();
 		if (!this.nonBlocking) {
 			fill.setBlocking();
 		}
-		boolean outdated = this.store.marks().outdates(this.key, this.transaction);
-		if (outdated) {
-			fill.startLate(age);
+		return fill;
+	}
+
+	/**
+	 * Leave the loaded value to its transaction, if the store will not keep it.
+	 */
+	<T extends @Nullable Object> T keep(T value) {
+		if (this.late != null) {
+			this.store.keep(this.key, value, this.late);
 		}
-		return outdated;
+		return value;
 	}
 
 	boolean hasLoaded() {
@@ -161,8 +160,7 @@ final class Load {
 	 * Return whether the result may be returned. If not, the read has to be repeated.
 	 */
 	boolean isValid() {
-		// A late read accepts its own value. The oldest never repeats, so all can end.
-		return this.loaded || !(this.late ? join().hasLateStartBefore(age()) : overlapsALateStart());
+		return this.loaded || !overlapsALateStart();
 	}
 
 	/**

@@ -4,9 +4,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 import io.macula.gossip.cache.key.KeyPattern;
 import io.macula.gossip.cache.key.KeySearch;
+import io.macula.gossip.cache.key.Mark;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +49,7 @@ final class Marks {
 	private final AtomicLong removed = new AtomicLong();
 
 	Marks(long forgotten) {
-		this.anyKey = Mark.NONE.then(forgotten, ValueOrigin.NO_THREAD);
+		this.anyKey = Mark.NONE.then(forgotten, Mark.NO_THREAD, null);
 		this.forgotten = this.anyKey;
 		this.last = forgotten;
 	}
@@ -56,16 +58,17 @@ final class Marks {
 	 * Mark a change.
 	 * @param key the key, or {@code null} for all
 	 * @param thread the id of the thread that makes it
+	 * @param digest that of the value which it puts, if known
 	 */
-	void add(@Nullable Object key, long position, long thread) {
+	void add(@Nullable Object key, long position, long thread, @Nullable String digest) {
 		this.last = position;
 		if (key == null) {
-			this.cleared = this.cleared.then(position, thread);
+			this.cleared = this.cleared.then(position, thread, null);
 		}
 		else {
 			addToGeneration(position, thread);
 			this.current.keys.compute(key,
-					(same, before) -> Objects.requireNonNullElse(before, Mark.NONE).then(position, thread));
+					(same, before) -> Objects.requireNonNullElse(before, Mark.NONE).then(position, thread, digest));
 		}
 	}
 
@@ -73,24 +76,24 @@ final class Marks {
 	 * Mark a change whose removal is queued.
 	 * @param key the key, or {@code null} for all
 	 */
-	void queued(@Nullable KeyPattern key, long position) {
+	void queued(@Nullable KeyPattern key, long position, @Nullable String digest) {
 		if (this.queued <= this.removed.get()) {
 			// The local changes in between have made their own removals
 			removedUpTo(position - 1);
 		}
 		if (key == null || key.isComplete()) {
-			add((key != null) ? key.toKey() : null, position, ValueOrigin.NO_THREAD);
+			add((key != null) ? key.toKey() : null, position, Mark.NO_THREAD, digest);
 		}
 		else {
 			this.last = position;
-			addToGeneration(position, ValueOrigin.NO_THREAD);
-			this.current.search.add(key, position);
+			addToGeneration(position, Mark.NO_THREAD);
+			this.current.search.add(key, position, digest);
 		}
 		this.queued = position;
 	}
 
 	private void addToGeneration(long position, long thread) {
-		this.anyKey = this.anyKey.then(position, thread);
+		this.anyKey = this.anyKey.then(position, thread, null);
 		this.current.last = this.anyKey;
 	}
 
@@ -108,51 +111,33 @@ final class Marks {
 
 	/**
 	 * Return the position of a key's change whose removal may still be queued, or else 0.
+	 * @param value tests whether a digest is that of the key's entry
 	 */
-	long pending(Object key) {
+	long pending(Object key, Predicate<String> value) {
 		long removed = this.removed.get();
-		long latest = (this.queued > removed) ? latest(key, ValueOrigin.NO_THREAD) : 0;
-		return (latest > removed) ? latest : 0;
+		return (this.queued > removed && changedSince(removed, key, Mark.NO_THREAD, value))
+				? latest(key, Mark.NO_THREAD, Mark.NO_VALUE) : 0;
 	}
 
-	boolean outdates(Object key, @Nullable ValueOrigin origin) {
-		return origin != null
-				&& (changedSince(origin.position(), key, origin.thread()) || outdates(key, origin.transaction()));
+	boolean outdates(Object key, @Nullable ValueOrigin origin, Predicate<String> value) {
+		return origin != null && (changedSince(origin.position(), key, origin.thread(), value)
+				|| outdates(key, origin.transaction(), value));
 	}
 
 	/**
 	 * Return whether a key has changed after a position.
 	 * @param thread the id of a thread whose changes do not count
+	 * @param value tests whether a put is of a value that does not count; asked last
 	 */
-	boolean changedSince(long position, Object key, long thread) {
-		return this.last > position && latest(key, thread) > position;
+	boolean changedSince(long position, Object key, long thread, Predicate<String> value) {
+		return this.last > position && latest(key, thread, Mark.NO_VALUE) > position
+				&& (value == Mark.NO_VALUE || latest(key, thread, value) > position);
 	}
 
-	private long latest(Object key, long thread) {
+	private long latest(Object key, long thread, Predicate<String> value) {
 		// In the opposite order of the writes in forgetOldest
-		long latest = Math.max(this.current.latest(key, thread), this.previous.latest(key, thread));
-		return Math.max(latest, Math.max(this.forgotten.seenBy(thread), this.cleared.seenBy(thread)));
-	}
-
-	/**
-	 * The latest change of a key.
-	 *
-	 * @param position its position
-	 * @param thread the id of the thread that made it
-	 * @param ofOthers the position of the latest change by any other thread
-	 */
-	private record Mark(long position, long thread, long ofOthers) {
-
-		static final Mark NONE = new Mark(0, ValueOrigin.NO_THREAD, 0);
-
-		Mark then(long position, long thread) {
-			return new Mark(position, thread, seenBy(thread));
-		}
-
-		long seenBy(long thread) {
-			return (thread != ValueOrigin.NO_THREAD && thread == this.thread) ? this.ofOthers : this.position;
-		}
-
+		long latest = Math.max(this.current.latest(key, thread, value), this.previous.latest(key, thread, value));
+		return Math.max(latest, Math.max(this.forgotten.seenBy(thread, value), this.cleared.seenBy(thread, value)));
 	}
 
 	private static final class Generation {
@@ -164,8 +149,9 @@ final class Marks {
 
 		private @Nullable Mark last;
 
-		long latest(Object key, long thread) {
-			return Math.max(this.keys.getOrDefault(key, Mark.NONE).seenBy(thread), this.search.latest(key));
+		long latest(Object key, long thread, Predicate<String> value) {
+			return Math.max(this.keys.getOrDefault(key, Mark.NONE).seenBy(thread, value),
+					this.search.latest(key).seenBy(thread, value));
 		}
 
 	}

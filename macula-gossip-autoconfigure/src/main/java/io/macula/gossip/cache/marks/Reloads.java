@@ -37,6 +37,18 @@ public final class Reloads {
 		return watch;
 	}
 
+	boolean isEmpty() {
+		return !this.watching;
+	}
+
+	/**
+	 * Return whether this thread's transaction has put a key after a position.
+	 */
+	boolean isPutByThisThread(Object key, long position) {
+		Watch watch = of(key);
+		return watch != null && watch.isOfThisThread() && watch.put > position;
+	}
+
 	@Nullable Watch of(Object key) {
 		if (!this.watching) {
 			return null;
@@ -61,7 +73,7 @@ public final class Reloads {
 		/** Guarded by the outer object. */
 		private int open;
 
-		private long put;
+		private volatile long put;
 
 		private long load = -1;
 

@@ -16,13 +16,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param reloads the loads of keys whose put has not been committed
  * @param clears the clears of a store that has a writer
  * @param readByAnnotation whether a {@code @Cacheable} method has used it
+ * @param holdsOnlyCopies whether it cannot reload a value that was put
  */
 record StoreState(Marks marks, Fills fills, Map<Object, Object> futures, CleanedKeys cleaned, Reloads reloads,
-		WriteThroughClears clears, AtomicBoolean readByAnnotation) {
+		WriteThroughClears clears, AtomicBoolean readByAnnotation, AtomicBoolean holdsOnlyCopies) {
 
 	StoreState(Marks marks) {
 		this(marks, new Fills(marks), new ConcurrentHashMap<>(), new CleanedKeys(), new Reloads(),
-				new WriteThroughClears(), new AtomicBoolean());
+				new WriteThroughClears(), new AtomicBoolean(), new AtomicBoolean());
 	}
 
 }

@@ -1,12 +1,10 @@
 package io.macula.gossip.cache.marks;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 import io.macula.gossip.support.context.OptionalClass;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +30,9 @@ public final class TransactionStarts {
 
 	private final ThreadLocal<@Nullable Start> current = new ThreadLocal<>();
 
-	/** Guarded by itself. */
-	private final Map<Object, Long> reactive = new WeakHashMap<>();
+	private final ReactiveStarts reactive = new ReactiveStarts();
 
-	private volatile boolean hasReactive;
+	private volatile Supplier<@Nullable ValueOrigin> request = () -> null;
 
 	TransactionStarts(LongSupplier position) {
 		this.position = position;
@@ -50,44 +47,52 @@ public final class TransactionStarts {
 	}
 
 	/**
-	 * Return the start of this thread's transaction, if it has one.
+	 * Let a request count like a transaction.
+	 * @param request returns the start of this thread's request, if that holds entities
+	 */
+	public void followRequests(Supplier<@Nullable ValueOrigin> request) {
+		this.request = request;
+	}
+
+	public ReactiveStarts reactive() {
+		return this.reactive;
+	}
+
+	/**
+	 * Return the start of the oldest transaction whose rows this thread may read.
 	 */
 	@Nullable ValueOrigin ofThisThread() {
-		Start start = this.current.get();
-		return (start != null) ? start.origin : null;
+		Start start = innermost();
+		return (start == null) ? this.request.get() : start.suspended ? start.around : start.origin;
 	}
 
 	/**
-	 * Return whether this thread's outermost transaction is suspended.
+	 * Return whether this thread has suspended a transaction.
 	 */
 	boolean isSuspended() {
+		Start start = innermost();
+		return start != null && (start.suspended || start.outer != null);
+	}
+
+	private @Nullable Start innermost() {
 		Start start = this.current.get();
-		return start != null && start.suspended;
+		while (start != null && start.origin == null) {
+			start = start.outer;
+		}
+		return start;
 	}
 
 	/**
-	 * Return the start of the oldest transaction that an asynchronous load may be part
-	 * of. Nothing shows which reactive transaction a subscriber has.
+	 * Follows one transaction of a thread.
 	 */
-	@Nullable ValueOrigin ofAsynchronousLoad() {
-		ValueOrigin own = ofThisThread();
-		if (!this.hasReactive) {
-			return own;
-		}
-		synchronized (this.reactive) {
-			return this.reactive.isEmpty() ? own
-					: new ValueOrigin(Collections.min(this.reactive.values()), ValueOrigin.NO_THREAD, own);
-		}
-	}
+	private final class Start implements TransactionSynchronization {
 
-	private void setReactive(Object transaction, boolean active) {
-		synchronized (this.reactive) {
-			this.reactive.compute(transaction, (same, before) -> active ? this.position.getAsLong() : null);
-			this.hasReactive = !this.reactive.isEmpty();
-		}
-	}
+		private final Object manager;
 
-	private static final class Start {
+		private final @Nullable Start outer = innermost();
+
+		/** The request or another manager's transaction, whose rows stay visible. */
+		private final @Nullable ValueOrigin around;
 
 		/** {@code null} once it has ended, which JTA can report on another thread. */
 		private volatile @Nullable ValueOrigin origin;
@@ -96,21 +101,68 @@ public final class TransactionStarts {
 
 		private boolean suspended;
 
+		Start(Object manager, @Nullable ValueOrigin request) {
+			Start outer = this.outer;
+			this.manager = manager;
+			this.around = (outer != null && outer.manager != manager) ? outer.origin
+					: (outer != null && outer.outer != null) ? outer.around : request;
+			this.origin = (this.around != null) ? this.around
+					: ValueOrigin.ofTransaction(TransactionStarts.this.position.getAsLong());
+			TransactionStarts.this.current.set(this);
+		}
+
+		@Override
+		public void suspend() {
+			this.suspended = true;
+			this.suspendedAt = TransactionStarts.this.position.getAsLong();
+		}
+
+		/**
+		 * The snapshot has this transaction's own changes, but not those that the thread
+		 * has made while it was suspended.
+		 */
+		@Override
+		public void resume() {
+			this.suspended = false;
+			ValueOrigin origin = this.origin;
+			if (origin != null && origin.transaction() == null
+					&& TransactionStarts.this.position.getAsLong() != this.suspendedAt) {
+				this.origin = origin.and(ValueOrigin.at(this.suspendedAt));
+			}
+		}
+
+		@Override
+		public void afterCompletion(int status) {
+			ValueOrigin origin = this.origin;
+			this.origin = null;
+			if (origin != null && this.around == null) {
+				origin.end();
+			}
+			if (TransactionStarts.this.current.get() == this) {
+				TransactionStarts.this.current.set(this.outer);
+			}
+		}
+
 	}
 
 	/**
 	 * Lets the outer class load without the optional library.
 	 */
-	private record Listener(TransactionStarts starts, boolean reactive) implements TransactionExecutionListener {
+	private record Listener(TransactionStarts starts, Object manager) implements TransactionExecutionListener {
+
+		/** Afterwards, the transaction's own entity manager looks like the request's. */
+		private static final ThreadLocal<@Nullable ValueOrigin> requestBeforeBegin = new ThreadLocal<>();
 
 		static @Nullable Runnable addTo(Object bean, TransactionStarts starts) {
-			Listener listener = new Listener(starts, bean instanceof ReactiveTransactionManager);
 			if (!(bean instanceof ConfigurableTransactionManager manager) || bean instanceof ScopedObject
-					|| manager.getTransactionExecutionListeners().contains(listener)) {
+					|| manager.getTransactionExecutionListeners()
+						.stream()
+						.anyMatch((other) -> other instanceof Listener known && known.starts == starts)) {
 				return null;
 			}
+			Listener listener = new Listener(starts, manager);
 			change(manager, (listeners) -> listeners.add(listener));
-			return () -> change(manager, (listeners) -> listeners.remove(listener));
+			return () -> change(manager, (listeners) -> listeners.removeIf((each) -> each == listener));
 		}
 
 		/**
@@ -124,19 +176,22 @@ public final class TransactionStarts {
 		}
 
 		@Override
+		public void beforeBegin(TransactionExecution transaction) {
+			requestBeforeBegin.set(this.starts.request.get());
+		}
+
+		@Override
 		public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-			if (failure != null) {
+			ValueOrigin request = requestBeforeBegin.get();
+			requestBeforeBegin.remove();
+			if (failure != null || !transaction.isNewTransaction()) {
 				return;
 			}
-			if (this.reactive) {
-				this.starts.setReactive(transaction, true);
+			if (this.manager instanceof ReactiveTransactionManager) {
+				this.starts.reactive.begin(transaction, this.starts.position.getAsLong());
 			}
-			else if (this.starts.ofThisThread() == null
-					&& TransactionSynchronizationManager.isSynchronizationActive()) {
-				Start start = new Start();
-				start.origin = ValueOrigin.ofThisThread(this.starts.position.getAsLong());
-				this.starts.current.set(start);
-				TransactionSynchronizationManager.registerSynchronization(new End(this.starts, start));
+			else if (TransactionSynchronizationManager.isSynchronizationActive()) {
+				TransactionSynchronizationManager.registerSynchronization(this.starts.new Start(this.manager, request));
 			}
 		}
 
@@ -147,44 +202,8 @@ public final class TransactionStarts {
 
 		@Override
 		public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
-			if (this.reactive) {
-				this.starts.setReactive(transaction, false);
-			}
-		}
-
-	}
-
-	/**
-	 * Follows a thread's outermost transaction.
-	 */
-	private record End(TransactionStarts starts, Start start) implements TransactionSynchronization {
-
-		@Override
-		public void suspend() {
-			this.start.suspended = true;
-			this.start.suspendedAt = this.starts.position.getAsLong();
-		}
-
-		/**
-		 * The snapshot has this transaction's own changes, but not those that the thread
-		 * has made while it was suspended.
-		 */
-		@Override
-		public void resume() {
-			this.start.suspended = false;
-			ValueOrigin origin = this.start.origin;
-			if (origin != null && origin.transaction() == null
-					&& this.starts.position.getAsLong() != this.start.suspendedAt) {
-				this.start.origin = new ValueOrigin(origin.position(), origin.thread(),
-						ValueOrigin.at(this.start.suspendedAt));
-			}
-		}
-
-		@Override
-		public void afterCompletion(int status) {
-			this.start.origin = null;
-			if (this.starts.current.get() == this.start) {
-				this.starts.current.remove();
+			if (this.manager instanceof ReactiveTransactionManager && transaction.isNewTransaction()) {
+				this.starts.reactive.end(transaction);
 			}
 		}
 

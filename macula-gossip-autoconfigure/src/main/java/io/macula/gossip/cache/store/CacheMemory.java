@@ -5,11 +5,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.support.NullValue;
+import org.springframework.cache.support.SimpleValueWrapper;
 
 /**
  * The entries that a cache holds in this JVM. No method calls the cache's writer or
- * loader, renews an entry or counts a hit. This class suits a store whose Spring adapter
- * does none of that; the subclasses are for the others.
+ * loader, and only {@link #peek} may renew an entry or count a hit. This class suits a
+ * store whose Spring adapter does none of that; the subclasses are for the others.
  */
 public class CacheMemory {
 
@@ -45,8 +47,26 @@ public class CacheMemory {
 	 * translate the key.
 	 */
 	public final boolean contains(Object key) {
-		return (WeakCache.followsStore(this.cache) || this.cache.getClass().getName().startsWith("org.cache2k."))
-				&& storeContains(key);
+		return hasStandardAdapter() && storeContains(key);
+	}
+
+	/**
+	 * Return an entry, or {@code null} if reading it might call a loader or the
+	 * application's own class. A store other than Caffeine counts this as a read.
+	 */
+	@SuppressWarnings("unchecked")
+	public final Cache.@Nullable ValueWrapper peek(Object key) {
+		Object store = this.cache.getNativeCache();
+		if (!CacheStore.isCaffeine(store) || !hasStandardAdapter()) {
+			return (hasStandardAdapter() && !hasLoader()) ? this.cache.get(key) : null;
+		}
+		Object value = ((com.github.benmanes.caffeine.cache.Cache<Object, Object>) store).policy()
+			.getIfPresentQuietly(key);
+		return (value != null) ? new SimpleValueWrapper((value != NullValue.INSTANCE) ? value : null) : null;
+	}
+
+	private boolean hasStandardAdapter() {
+		return WeakCache.followsStore(this.cache) || this.cache.getClass().getName().startsWith("org.cache2k.");
 	}
 
 	boolean storeContains(Object key) {

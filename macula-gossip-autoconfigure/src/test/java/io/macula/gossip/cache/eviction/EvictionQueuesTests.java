@@ -55,7 +55,7 @@ class EvictionQueuesTests {
 
 		}, true);
 		IntStream.range(0, 100_000).forEach((sku) -> cache.put(key(sku), sku));
-		IntStream.range(0, 5_000).forEach((sku) -> this.queues.add(List.of(cache), KeyPattern.encode(key(sku))));
+		IntStream.range(0, 5_000).forEach((sku) -> this.queues.add(List.of(cache), KeyPattern.encode(key(sku)), null));
 		queued.complete(null);
 		awaitIdle();
 		assertThat(scans).hasValueLessThanOrEqualTo(2);
@@ -73,7 +73,7 @@ class EvictionQueuesTests {
 		CompletableFuture<String> load = CompletableFuture
 			.supplyAsync(() -> new CoveredCache(cache, guarded, false).newView(null).get(key(1), value::join));
 		await().until(guarded::isFilling);
-		this.queues.add(List.of(cache), all ? EvictionQueues.ALL : KeyPattern.encode(key(1)));
+		this.queues.add(List.of(cache), all ? EvictionQueues.ALL : KeyPattern.encode(key(1)), null);
 		// The eviction must wait until the cache has loaded the value. Pause for 200 ms,
 		// which gives a faulty implementation time to evict too early.
 		this.queues.awaitIdle(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(200));
@@ -91,7 +91,7 @@ class EvictionQueuesTests {
 		Cache cache = new ConcurrentMapCache("prices");
 		cache.put(new Sku("a", 1), 1);
 		cache.put("other", 1);
-		this.queues.add(List.of(cache), KeyPattern.encode(new EvictionQueuesTests.Sku("a")));
+		this.queues.add(List.of(cache), KeyPattern.encode(new EvictionQueuesTests.Sku("a")), null);
 		awaitIdle();
 		assertThat(cache.get(new Sku("a", 1))).isNull();
 		assertThat(cache.get("other")).isNotNull();
@@ -105,7 +105,7 @@ class EvictionQueuesTests {
 		Cache cache = new ConcurrentMapCache("prices");
 		Sku key = new Sku();
 		cache.put(key, 1);
-		this.queues.add(List.of(cache), KeyPattern.encode(new EvictionQueuesTests.Sku("a")));
+		this.queues.add(List.of(cache), KeyPattern.encode(new EvictionQueuesTests.Sku("a")), null);
 		awaitIdle();
 		assertThat(cache.get(key)).isNull();
 	}

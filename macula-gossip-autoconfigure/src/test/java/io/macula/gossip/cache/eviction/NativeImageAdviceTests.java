@@ -53,7 +53,7 @@ class NativeImageAdviceTests {
 			Cache cache = new ConcurrentMapCache("prices");
 			List.of(1, 2).forEach((number) -> cache.put(new Sku(number), "old"));
 			EvictionQueues queues = new EvictionQueues(new Statistics(), new ChangeLog());
-			queues.add(List.of(cache), KeyPattern.encode(new NativeImageAdviceTests.Sku(1)));
+			queues.add(List.of(cache), KeyPattern.encode(new NativeImageAdviceTests.Sku(1)), null);
 			queues.awaitIdle(System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
 			queues.close();
 			MissingHints.check(new Hinted());

@@ -39,7 +39,7 @@ class KeyPatternTests {
 		ConcurrentMapCache cache = new ConcurrentMapCache("prices");
 		KEYS.forEach((other) -> cache.put(other, "value"));
 		EvictionQueues queues = new EvictionQueues(new Statistics(), new ChangeLog());
-		queues.add(List.of(cache), KeyPattern.encode(key));
+		queues.add(List.of(cache), KeyPattern.encode(key), null);
 		queues.awaitIdle(System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
 		queues.close();
 		assertThat(cache.getNativeCache()).hasSize(KEYS.size() - 1).doesNotContainKey(key);

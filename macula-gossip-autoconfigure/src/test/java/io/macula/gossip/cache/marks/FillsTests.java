@@ -17,7 +17,7 @@ class FillsTests {
 
 	@Test
 	void fillShouldBeFoundWhileOtherThreadsBeginAndEndTheirs() {
-		Fills.Fill open = this.fills.join("open", 0, Thread.currentThread());
+		Fills.Fill open = this.fills.join("open", 0, Thread.currentThread(), null);
 		CompletableFuture<?> others = CompletableFuture.allOf(Stream
 			.generate(() -> CompletableFuture.runAsync(() -> IntStream.range(0, 200_000).forEach((i) -> fill("other")),
 					(task) -> new Thread(task).start()))
@@ -38,7 +38,7 @@ class FillsTests {
 	}
 
 	private boolean fill(String key) {
-		this.fills.join(key, 0, Thread.currentThread()).leave(Thread.currentThread(), () -> {
+		this.fills.join(key, 0, Thread.currentThread(), null).leave(Thread.currentThread(), () -> {
 		});
 		return true;
 	}

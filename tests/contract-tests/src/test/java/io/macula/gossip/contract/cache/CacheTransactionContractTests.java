@@ -95,7 +95,7 @@ class CacheTransactionContractTests {
 		long sent = Changes.sent(this.sender);
 		run(Propagation.REQUIRED, outcome, () -> {
 			Way.CACHE_EVICT.evict(this.sender, cache, "a");
-			cache.put("a", "read meanwhile");
+			cache.get("a", () -> "read meanwhile");
 			assertThat(Changes.sent(this.sender)).isEqualTo(sent);
 		});
 		assertThat(Changes.sent(this.sender)).isEqualTo(sent + 1);

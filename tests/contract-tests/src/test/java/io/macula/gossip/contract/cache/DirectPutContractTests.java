@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.ApplicationRunner;
@@ -30,21 +31,27 @@ import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ApplicationContext;
+import org.springframework.security.core.userdetails.User;
+import org.springframework.security.core.userdetails.UserDetails;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a direct {@code put} evicts on the other instances if it is a change to a
- * cache that can reload, and never if it fills a miss or the application is starting.
+ * Tests that a direct {@code put} to a cache that can reload evicts another value on the
+ * other instances, unless it follows a miss or the application is starting.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DirectPutContractTests {
 
 	private static final String THEIRS = "the receiver's value";
 
+	private static final Subject CAFFEINE = new Subject(Store.CAFFEINE, Option.PLAIN, true);
+
 	private final Cluster cluster = Cluster.onLoopback();
 
 	private final Versions versions = new Versions();
+
+	private final Owners owners = new Owners();
 
 	private VersionedInstance sender;
 
@@ -60,6 +67,7 @@ class DirectPutContractTests {
 	void stop() {
 		this.cluster.close();
 		this.versions.close();
+		this.owners.close();
 	}
 
 	Stream<Subject> stores() {
@@ -102,6 +110,77 @@ class DirectPutContractTests {
 			.map((each) -> this.receiver.cache(subject).get(each, String.class))
 			.containsOnly(THEIRS);
 		assertThat(cache.get(key, String.class)).as("the sender's entry").isEqualTo(row);
+	}
+
+	Stream<Arguments> values() {
+		UserDetails user = User.withUsername("ann").password("secret").roles("USER").build();
+		Owners.Owner owner = this.owners.find(1);
+		Owners.Owner same = this.owners.find(1);
+		this.owners.renamePets(1);
+		return Stream.of(Arguments.of(user, User.withUserDetails(user).build(), true),
+				Arguments.of(user, User.withUserDetails(user).roles("ADMIN").build(), false),
+				Arguments.of(owner, same, true), Arguments.of(owner, this.owners.find(1), false),
+				Arguments.of(this.owners.findLazily(1), this.owners.findLazily(1), false));
+	}
+
+	@ParameterizedTest
+	@MethodSource("values")
+	void otherInstanceShouldKeepOnlyAValueWithEqualFields(Object theirs, Object put, boolean kept) {
+		String key = UUID.randomUUID().toString();
+		this.receiver.cache(CAFFEINE).get(key, () -> theirs);
+		this.sender.cache(CAFFEINE).put(key, put);
+		this.sender.flush();
+		assertThat(this.receiver.cache(CAFFEINE).get(key, Object.class)).isSameAs(kept ? theirs : null);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void objectThatIsChangedInPlaceShouldEvictOnTheOtherInstance(boolean afterItsPut) {
+		String key = UUID.randomUUID().toString();
+		this.receiver.cache(CAFFEINE).get(key, () -> new int[] { 1 });
+		int[] own = this.sender.cache(CAFFEINE).get(key, () -> new int[] { 1 });
+		TestTransactions.commit(() -> {
+			own[0] = afterItsPut ? 1 : 2;
+			this.sender.cache(CAFFEINE).put(key, own);
+			own[0] = 2;
+		});
+		this.sender.flush();
+		assertThat(this.receiver.cache(CAFFEINE).get(key)).isNull();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1, false, 1", "2, false, -1", "1, true, -1" })
+	void loadShouldOutlastOnlyPutsOfItsOwnValue(int put, boolean evicted, int cached) {
+		for (Object key : List.of(UUID.randomUUID().toString(), new Versions.Key(UUID.randomUUID().hashCode()))) {
+			try (HeldLoad load = new HeldLoad(() -> 1,
+					(held) -> this.receiver.methods.cacheable(this.receiver.cache(CAFFEINE), key, held))) {
+				if (evicted) {
+					this.sender.cache(CAFFEINE).evict(key);
+				}
+				this.sender.cache(CAFFEINE).put(key, put);
+				this.sender.flush();
+			}
+			assertThat(this.receiver.methods.cacheable(this.receiver.cache(CAFFEINE), key, Load.of(() -> -1)))
+				.as("the cached value of %s, or -1 for a miss", key)
+				.isEqualTo(cached);
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, false, new", "false, false,", "true, true," })
+	void putAfterAnEvictionShouldStayIfItIsCommittedAndNoOtherThreadHasChangedIt(boolean commits, boolean changed,
+			String cached) {
+		String key = UUID.randomUUID().toString();
+		Cache cache = this.sender.cache(CAFFEINE);
+		Consumer<Runnable> transaction = commits ? TestTransactions::commit : TestTransactions::rollBack;
+		transaction.accept(() -> {
+			cache.evict(key);
+			cache.put(key, "new");
+			if (changed) {
+				onNewThread(() -> cache.put(key, "another"));
+			}
+		});
+		assertThat(cache.get(key, String.class)).isEqualTo(cached);
 	}
 
 	@ParameterizedTest
@@ -240,8 +319,7 @@ class DirectPutContractTests {
 
 	enum Fill {
 
-		ON_THE_SAME_THREAD, ON_ANOTHER_THREAD, IN_A_TRANSACTION, AFTER_A_SECOND_MISS, MISSED_KEY_THEN_ALIAS,
-		ALIAS_THEN_MISSED_KEY;
+		ON_THE_SAME_THREAD, ON_ANOTHER_THREAD, IN_A_TRANSACTION, AFTER_A_SECOND_MISS;
 
 		void put(Cache cache, String key, String alias, String row) {
 			Runnable put = switch (this) {
@@ -253,8 +331,6 @@ class DirectPutContractTests {
 					cache.put(key, row);
 					cache.put(alias, "another row");
 				};
-				case MISSED_KEY_THEN_ALIAS -> () -> List.of(key, alias).forEach((each) -> cache.put(each, row));
-				case ALIAS_THEN_MISSED_KEY -> () -> List.of(alias, key).forEach((each) -> cache.put(each, row));
 			};
 			put.run();
 		}

@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 import io.macula.gossip.GossipClusterService;
@@ -17,6 +18,8 @@ import io.macula.gossip.testing.Unix;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -29,8 +32,8 @@ import org.springframework.context.ApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests an instance that is paused until the other one declares it down, so that it
- * receives no eviction.
+ * Tests an instance that is killed, or paused until the other one declares it down, so
+ * that it receives no eviction.
  */
 @Tag("slow")
 @Requires(Unix.class)
@@ -65,6 +68,31 @@ class FrozenInstanceContractTests {
 			assertThat(frozen.printed("=").stream().skip(earlier)).as("answers to the requests that waited")
 				.containsOnly("revoked");
 			awaitCached(frozen, KEYS);
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "KILL, false", "STOP, true" })
+	void successorShouldClearTheCachesOnlyIfTheLostInstanceMayHaveLivedOn(String signal, boolean cleared)
+			throws InterruptedException {
+		try (LoopbackApplications applications = new LoopbackApplications();
+				ApplicationProcess lost = launch(applications)) {
+			ApplicationContext reader = applications.start("orders", ApiKeys.class, NAMES);
+			GossipClusterService service = Cluster.service(reader);
+			Cache cache = reader.getBean(CacheManager.class).getCache("keys");
+			Awaitility.await().until(() -> service.getTrustedNodes().size() == 2);
+			cache.get(1, () -> "before the loss");
+			lost.signal(signal);
+			Awaitility.await().until(() -> cache.get(1) == null && ((Map<?, ?>) cache.getNativeCache()).isEmpty());
+			cache.get(1, () -> "after the loss");
+			ClusterCaches successor = applications.start("orders", ApiKeys.class, NAMES).getBean(ClusterCaches.class);
+			Awaitility.await().until(() -> service.getTrustedNodes().size() == 2);
+			cache.get(2, () -> "marker");
+			Awaitility.await().until(() -> {
+				successor.evict("keys", 2);
+				return cache.get(2) == null;
+			});
+			assertThat(cache.get(1) == null).as("the cache is cleared again").isEqualTo(cleared);
 		}
 	}
 

@@ -43,6 +43,7 @@ import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -81,6 +82,13 @@ class OutdatedLoadContractTests {
 
 	Stream<Arguments> reads() {
 		return reads((read, subject) -> true);
+	}
+
+	/**
+	 * Nothing shows whether a store's own loader has run, or in which transaction.
+	 */
+	Stream<Arguments> visibleLoads() {
+		return reads((read, subject) -> !subject.hasLoader());
 	}
 
 	Stream<Arguments> unsynchronizedReads() {
@@ -315,7 +323,9 @@ class OutdatedLoadContractTests {
 			inner.execute((status) -> this.reader.change(CAFFEINE, Way.CACHE_EVICT, 0));
 			int id = suspended ? 0 : 2;
 			this.reader.read(CAFFEINE, Read.CACHEABLE, id);
-			return this.reader.read(CAFFEINE, Read.CACHEABLE, id, Load.of(() -> -1));
+			return CompletableFuture
+				.supplyAsync(() -> this.reader.read(CAFFEINE, Read.CACHEABLE, id, Load.of(() -> -1)), Load.NEW_THREAD)
+				.join();
 		});
 		assertThat(second).as("the cached version, or -1 for a miss").isEqualTo(suspended ? -1 : this.versions.read(2));
 	}
@@ -337,7 +347,7 @@ class OutdatedLoadContractTests {
 	}
 
 	@ParameterizedTest
-	@MethodSource("reads")
+	@MethodSource("visibleLoads")
 	void loadWhoseTransactionBeganBeforeAnEvictionShouldNotBeKept(Subject subject, Read read) {
 		assertFreshAfterEachChange(subject, read,
 				(id, change) -> this.reader.inTransaction(Isolation.REPEATABLE_READ, () -> {
@@ -346,6 +356,24 @@ class OutdatedLoadContractTests {
 					assertThat(this.versions.read(id)).as("the transaction's snapshot").isEqualTo(snapshot);
 					return this.reader.read(subject, read, id);
 				}));
+	}
+
+	@ParameterizedTest
+	@MethodSource("visibleLoads")
+	void valueOfAnOldTransactionShouldNotReachAnInnerOneOrOutlastAnEviction(Subject subject, Read read) {
+		clear(subject);
+		TransactionTemplate inner = new TransactionTemplate(
+				this.reader.context.getBean(PlatformTransactionManager.class),
+				new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_REQUIRES_NEW));
+		this.reader.inTransaction(Isolation.READ_COMMITTED, () -> {
+			clear(subject);
+			this.reader.read(subject, read, 0, Load.of(() -> -1));
+			clear(subject);
+			assertThat(this.reader.read(subject, read, 0, Load.of(() -> -2))).as("after an eviction").isEqualTo(-2);
+			int innerRead = inner.execute((status) -> this.reader.read(subject, read, 0, Load.of(() -> -3)));
+			return assertThat(innerRead).as("in an inner transaction").isEqualTo(-3);
+		});
+		clear(subject);
 	}
 
 	@ParameterizedTest

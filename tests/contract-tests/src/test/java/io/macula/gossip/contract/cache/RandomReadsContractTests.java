@@ -171,9 +171,14 @@ class RandomReadsContractTests {
 
 		private void write(int instance, int id, Way way, boolean transaction, Runnable pause) {
 			VersionedInstance writer = this.instances.get(instance);
+			// The row's lock orders direct puts. One that follows a direct miss may count
+			// as a load.
+			boolean directPut = way == Way.CACHE_PUT && transaction && id < 2
+					&& this.subject.option() != Option.TRANSACTION_AWARE && this.read != Read.GET_THEN_PUT
+					&& this.read != Read.CACHE_RESULT;
 			Supplier<Integer> change = () -> (way != Way.CACHE_PUT) ? writer.change(this.subject, way, id)
-					: writer.methods.cachePut(writer.cache(this.subject), Versions.key(id),
-							new Load(() -> this.versions.update(id), pause));
+					: directPut ? putDirectly(writer, id) : writer.methods.cachePut(writer.cache(this.subject),
+							Versions.key(id), new Load(() -> this.versions.update(id), pause));
 			int detaching = detachesLoads(way) ? 1 : 0;
 			this.detachingBegun.addAndGet(detaching);
 			int version = !transaction ? change.get() : writer.inTransaction(Isolation.READ_COMMITTED, () -> {
@@ -185,6 +190,12 @@ class RandomReadsContractTests {
 			writer.flush();
 			this.evicted.get(1 - instance).accumulateAndGet(id, version, Math::max);
 			this.detachingEnded.addAndGet(detaching);
+		}
+
+		private int putDirectly(VersionedInstance writer, int id) {
+			int version = this.versions.update(id);
+			writer.cache(this.subject).put(Versions.key(id), version);
+			return version;
 		}
 
 		/**
@@ -200,7 +211,8 @@ class RandomReadsContractTests {
 			Load load = load(instance, id, pause);
 			// A transaction may read its snapshot, so only earlier evictions count
 			int oldest = this.evicted.get(instance).get(id);
-			int version = !transaction ? reader.read(this.subject, this.read, id, load)
+			// As in plain Spring, a store's own loader would share the rows of a snapshot
+			int version = (!transaction || this.subject.hasLoader()) ? reader.read(this.subject, this.read, id, load)
 					: reader.inTransaction(Isolation.REPEATABLE_READ, () -> {
 						this.versions.read(id);
 						pause.run();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,10 +16,13 @@ import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.contract.Cluster;
 import org.awaitility.Awaitility;
 
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.annotation.Isolation;
@@ -47,15 +51,19 @@ final class VersionedInstance {
 	private final Versions versions;
 
 	VersionedInstance(Cluster cluster, Versions versions, Class<?>... components) {
+		this((beans, properties) -> cluster.start(Changes.class, beans, properties), versions, components);
+	}
+
+	VersionedInstance(Launcher launcher, Versions versions, Class<?>... components) {
 		ClassLoader loader = new URLClassLoader(new URL[0], getClass().getClassLoader());
 		String names = SUBJECTS.stream().map(Subject::toString).collect(Collectors.joining(","));
 		this.versions = versions;
-		this.context = cluster.start(Changes.class, (beans) -> {
+		this.context = launcher.start((beans) -> {
 			beans.registerBean(Read.Methods.class);
 			Stream.of(components).forEach((component) -> beans.registerBean(component));
 			beans.registerBean(PlatformTransactionManager.class, versions::createTransactionManager);
 			beans.registerBean(ReactiveTransactionManager.class, versions::createReactiveTransactionManager);
-			for (String name : List.of("markers", "totals")) {
+			for (String name : List.of("markers", "totals", "codes")) {
 				beans.registerBean(name, CacheManager.class, () -> new ConcurrentMapCacheManager(name));
 			}
 			for (Subject subject : SUBJECTS) {
@@ -64,7 +72,7 @@ final class VersionedInstance {
 						() -> subject.hasLoader() ? LoadingStores.create(subject.store(), name, loader)
 								: subject.store().create(name, subject.option(), new SideEffects(), loader));
 			}
-		}, "macula.gossip.cache.names=markers,totals," + names, "management.metrics.enable.cache=false");
+		}, "macula.gossip.cache.names=*,markers,totals," + names, "management.metrics.enable.cache=false");
 		this.methods = this.context.getBean(Read.Methods.class);
 	}
 
@@ -126,6 +134,25 @@ final class VersionedInstance {
 			.pollDelay(Duration.ZERO)
 			.pollInterval(Duration.ofMillis(1))
 			.until(condition);
+	}
+
+	/**
+	 * Starts {@link Changes} with further beans and properties.
+	 */
+	interface Launcher {
+
+		ConfigurableApplicationContext start(Consumer<GenericApplicationContext> beans, String... properties);
+
+		/**
+		 * Return a launcher for an application that has no {@link Cluster}.
+		 */
+		static Launcher with(List<String> common) {
+			return (beans, properties) -> new SpringApplicationBuilder(Changes.class)
+				.initializers((ApplicationContextInitializer<GenericApplicationContext>) beans::accept)
+				.registerShutdownHook(false)
+				.run(Stream.concat(common.stream(), Stream.of(properties)).map("--"::concat).toArray(String[]::new));
+		}
+
 	}
 
 }
