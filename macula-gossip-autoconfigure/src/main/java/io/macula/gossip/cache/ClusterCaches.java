@@ -24,15 +24,20 @@ import io.macula.gossip.NodeName;
  * all waiting evictions of such keys. Ehcache's {@code loader-writer} counts as a writer,
  * even if it only loads.
  * <p>
- * A value is not shared if its key was evicted after its load, or the load's transaction, began. To compare an entry with another instance's {@code put}, the starter reads it, which a store other than Caffeine counts as a hit. A method that publishes a cluster event makes its
- * evictions before each event too. If its key uses {@code #result}, its events and all
- * later ones are held until it returns, or are sent after 1 s or 4 MiB with a warning.
+ * A value is not shared if its key was evicted after its load, or the load's transaction,
+ * began. To compare an entry with another instance's {@code put}, the starter reads it,
+ * which a store other than Caffeine counts as a hit. A method that publishes a cluster
+ * event makes its evictions before each event too. If its key uses {@code #result}, its
+ * events and all later ones are held until it returns, or are sent after 1 s or 4 MiB
+ * with a warning.
  * <p>
  * When a transaction ends, this instance evicts the entry again, because another thread
- * may have cached the old row meanwhile. A value that the transaction has put since stays, unless the transaction is reactive or rolled back. A cache with a writer has its whole memory cleared then. A transaction-aware
- * manager discards a direct eviction on a rollback, so nothing is sent. In a reactive
- * transaction, an eviction from a {@code beforeCommit} callback can be lost if an
- * {@code afterCommit} callback fails, so evict in the transactional method.
+ * may have cached the old row meanwhile. A value that the transaction has put since
+ * stays, unless the transaction is reactive or rolled back. A cache with a writer has its
+ * whole memory cleared then. A transaction-aware manager discards a direct eviction on a
+ * rollback, so nothing is sent. In a reactive transaction, an eviction from a
+ * {@code beforeCommit} callback can be lost if an {@code afterCommit} callback fails, so
+ * evict in the transactional method.
  * <p>
  * For direct evictions, the starter wraps the {@code CacheManager} beans, their covered
  * caches and the covered {@code Cache} beans. If a class is final, or has a final method

@@ -57,7 +57,9 @@ final class DirectEvictions {
 			return false;
 		}
 		boolean reloads = store.readByAnnotation().get() || caches.local().canReload(store.cache().getName());
-		store.holdsOnlyCopies().set(!reloads && !store.memory().hasLoader());
+		if (!reloads && !store.memory().hasLoader()) {
+			store.lastOnlyCopy().accumulateAndGet(store.log().position(), Math::max);
+		}
 		return reloads;
 	}
 

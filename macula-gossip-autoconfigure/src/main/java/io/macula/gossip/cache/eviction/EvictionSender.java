@@ -59,7 +59,7 @@ public final class EvictionSender {
 			send(item);
 			if (reactive != null || Transactions.isCompleted()) {
 				stores.stream()
-					.filter((store) -> !store.holdsOnlyCopies().get())
+					.filter((store) -> store.lastOnlyCopy().get() < position)
 					.forEach((store) -> drop(store, key, committed ? position : Long.MAX_VALUE));
 			}
 		});

@@ -198,6 +198,8 @@ public abstract class GuardedCache implements Cache {
 		if (kept != null) {
 			return (T) kept.get();
 		}
+		// An asynchronous store calls the loader on another thread
+		ValueOrigin transaction = transactions().ofTransaction();
 		while (true) {
 			Load load = new Load(this.store, key);
 			try {
@@ -206,7 +208,7 @@ public abstract class GuardedCache implements Cache {
 				}
 				AtomicReference<@Nullable T> own = new AtomicReference<>();
 				T value = this.cache.get(key, () -> {
-					load.begin(transactions().ofThisThread());
+					load.begin((transaction != null) ? transaction : transactions().ofThisThread());
 					own.set(load.keep(loader.call()));
 					return own.get();
 				});

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -93,10 +94,10 @@ public final class GuardedStore {
 	}
 
 	/**
-	 * Return whether this store cannot reload a value that was put.
+	 * Return the position of the last put of a value that this store cannot reload.
 	 */
-	public AtomicBoolean holdsOnlyCopies() {
-		return this.state.holdsOnlyCopies();
+	public AtomicLong lastOnlyCopy() {
+		return this.state.lastOnlyCopy();
 	}
 
 	/**

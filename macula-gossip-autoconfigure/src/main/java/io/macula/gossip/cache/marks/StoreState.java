@@ -3,6 +3,7 @@ package io.macula.gossip.cache.marks;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * What all {@link GuardedStore} objects of one store share. It does not keep the store
@@ -16,14 +17,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param reloads the loads of keys whose put has not been committed
  * @param clears the clears of a store that has a writer
  * @param readByAnnotation whether a {@code @Cacheable} method has used it
- * @param holdsOnlyCopies whether it cannot reload a value that was put
+ * @param lastOnlyCopy the position of the last put of a value that it cannot reload
  */
 record StoreState(Marks marks, Fills fills, Map<Object, Object> futures, CleanedKeys cleaned, Reloads reloads,
-		WriteThroughClears clears, AtomicBoolean readByAnnotation, AtomicBoolean holdsOnlyCopies) {
+		WriteThroughClears clears, AtomicBoolean readByAnnotation, AtomicLong lastOnlyCopy) {
 
 	StoreState(Marks marks) {
 		this(marks, new Fills(marks), new ConcurrentHashMap<>(), new CleanedKeys(), new Reloads(),
-				new WriteThroughClears(), new AtomicBoolean(), new AtomicBoolean());
+				new WriteThroughClears(), new AtomicBoolean(), new AtomicLong(-1));
 	}
 
 }

@@ -59,11 +59,20 @@ public final class TransactionStarts {
 	}
 
 	/**
-	 * Return the start of the oldest transaction whose rows this thread may read.
+	 * Return the start of the oldest transaction or request whose rows this thread may
+	 * read.
 	 */
 	@Nullable ValueOrigin ofThisThread() {
+		ValueOrigin start = ofTransaction();
+		return (start != null) ? start : this.request.get();
+	}
+
+	/**
+	 * Like {@link #ofThisThread()}, without the slower look-up of a request.
+	 */
+	@Nullable ValueOrigin ofTransaction() {
 		Start start = innermost();
-		return (start == null) ? this.request.get() : start.suspended ? start.around : start.origin;
+		return (start == null) ? null : start.suspended ? start.around : start.origin;
 	}
 
 	/**

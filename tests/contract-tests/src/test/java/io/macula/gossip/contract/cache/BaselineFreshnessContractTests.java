@@ -43,7 +43,9 @@ class BaselineFreshnessContractTests {
 				baseline.name();
 				Awaitility.await().until(() -> Cluster.service(context).getTrustedNodes().size() == 2);
 				for (Subject subject : VersionedInstance.SUBJECTS) {
-					int[] rows = new int[2];
+					// The baseline takes a put of one cached Integer under two keys for a
+					// load
+					int[] rows = { 1000, 2000 };
 					for (int step = 0; step < 60; step++) {
 						int id = random.nextInt(rows.length);
 						String operation = (random.nextInt(3) == 0) ? CHANGES.get(random.nextInt(CHANGES.size()))
