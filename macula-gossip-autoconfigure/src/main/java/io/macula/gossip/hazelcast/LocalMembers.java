@@ -1,17 +1,14 @@
 package io.macula.gossip.hazelcast;
 
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 import com.hazelcast.config.Config;
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.GossipMessage;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.channel.Audience;
-import io.macula.gossip.support.JoinProgress;
 import io.macula.gossip.support.Mocks;
 import org.jspecify.annotations.Nullable;
 
@@ -23,12 +20,6 @@ final class LocalMembers {
 
 	static final String PROCESS = "macula_gossip_hazelcast";
 
-	/**
-	 * A node's first request can arrive before the node is listed. Its caller waits for
-	 * less than this.
-	 */
-	private static final Duration LISTING_TIMEOUT = Duration.ofSeconds(3);
-
 	private final GossipClusterService cluster;
 
 	private final Map<Object, MemberState> members = new LinkedHashMap<>();
@@ -39,7 +30,8 @@ final class LocalMembers {
 
 	synchronized void put(Object owner, MemberState state) {
 		if (this.members.isEmpty()) {
-			Mocks.messengerOf(this.cluster).ifPresent((messenger) -> messenger.register(PROCESS, this::answer));
+			Mocks.messengerOf(this.cluster)
+				.ifPresent((messenger) -> messenger.register(PROCESS, (request) -> describe(request.body())));
 		}
 		this.members.put(owner, state);
 	}
@@ -76,22 +68,6 @@ final class LocalMembers {
 			.filter((node) -> !node.name().equals(own) && audience.includes(node.application()))
 			.map(GossipNode::name)
 			.toList();
-	}
-
-	private @Nullable Object answer(GossipMessage request) {
-		Object clusterName = request.body();
-		// Nodes of 0.8.0 ask every application, and join whoever answers
-		if (Config.DEFAULT_CLUSTER_NAME.equals(clusterName) && !isOwnApplication(request.node())) {
-			return null;
-		}
-		return describe(clusterName);
-	}
-
-	private boolean isOwnApplication(NodeName sender) {
-		long deadline = System.nanoTime() + LISTING_TIMEOUT.toNanos();
-		JoinProgress.await(() -> !this.cluster.isRunning() || System.nanoTime() - deadline >= 0
-				|| this.cluster.getTrustedNodes().stream().anyMatch((node) -> node.name().equals(sender)));
-		return nodesFor(Config.DEFAULT_CLUSTER_NAME).contains(sender);
 	}
 
 	private synchronized @Nullable Object describe(@Nullable Object clusterName) {

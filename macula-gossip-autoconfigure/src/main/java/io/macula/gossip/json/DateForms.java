@@ -5,7 +5,6 @@ import java.sql.Timestamp;
 import java.text.DateFormat;
 import java.text.ParseException;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -51,8 +50,6 @@ public final class DateForms {
 	private static final String UTC_WITH_SECONDS = "+00:00:00";
 
 	private static final Pattern NANO_TEXT = Pattern.compile("[-\\d]+T[:\\d]+\\.\\d{9}\\+00(:00:00)?");
-
-	private static final Pattern DAY_TEXT = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
 
 	private DateForms() {
 	}
@@ -130,18 +127,13 @@ public final class DateForms {
 	}
 
 	/**
-	 * Read the text of a {@code java.sql} type that Jackson would change.
-	 * @param standard whether the mapper has Jackson's own format
+	 * Read the text of a {@code Timestamp}, whose nanoseconds Jackson would drop.
 	 * @return the value, or {@code null} if Jackson should read it
 	 */
-	public static @Nullable Object readSql(Class<?> type, String text, boolean standard) {
+	public static @Nullable Object readSql(Class<?> type, String text) {
 		try {
-			if (type.getName().equals(TIMESTAMP)) {
-				return NANO_TEXT.matcher(text).matches() ? Timestamp.from(OffsetDateTime.parse(text).toInstant())
-						: null;
-			}
-			// The baseline on Jackson 2.19 writes the day in the JVM's zone
-			return (standard && DAY_TEXT.matcher(text).matches()) ? java.sql.Date.valueOf(LocalDate.parse(text)) : null;
+			return (type.getName().equals(TIMESTAMP) && NANO_TEXT.matcher(text).matches())
+					? Timestamp.from(OffsetDateTime.parse(text).toInstant()) : null;
 		}
 		catch (DateTimeParseException ex) {
 			return null;

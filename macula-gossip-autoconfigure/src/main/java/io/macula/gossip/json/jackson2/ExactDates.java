@@ -172,8 +172,8 @@ final class ExactDates {
 
 		@Override
 		public Object deserialize(JsonParser parser, DeserializationContext context) throws IOException {
-			Object value = parser.hasToken(JsonToken.VALUE_STRING) ? DateForms.readSql(handledType(), parser.getText(),
-					context.getConfig().getDateFormat() instanceof StdDateFormat) : null;
+			Object value = parser.hasToken(JsonToken.VALUE_STRING) ? DateForms.readSql(handledType(), parser.getText())
+					: null;
 			return (value != null) ? value : super.deserialize(parser, context);
 		}
 

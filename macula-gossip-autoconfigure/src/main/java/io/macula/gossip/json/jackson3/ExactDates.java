@@ -165,8 +165,8 @@ final class ExactDates {
 
 		@Override
 		public Object deserialize(JsonParser parser, DeserializationContext context) {
-			Object value = parser.hasToken(JsonToken.VALUE_STRING) ? DateForms.readSql(handledType(),
-					parser.getString(), context.getConfig().getDateFormat() instanceof StdDateFormat) : null;
+			Object value = parser.hasToken(JsonToken.VALUE_STRING)
+					? DateForms.readSql(handledType(), parser.getString()) : null;
 			return (value != null) ? value : super.deserialize(parser, context);
 		}
 

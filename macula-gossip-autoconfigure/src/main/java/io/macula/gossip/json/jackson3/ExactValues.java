@@ -69,7 +69,7 @@ public final class ExactValues {
 		ExactForms.reset(SerializationFeature.values(), SerializationFeature::enabledByDefault, mapper::configure);
 		ExactForms.reset(DateTimeFeature.values(), DateTimeFeature::enabledByDefault, mapper::configure);
 		ExactForms.reset(EnumFeature.values(), EnumFeature::enabledByDefault, mapper::configure);
-		// An annotation or the baseline may still write a time as a number
+		// An annotation may still write a time as a number
 		if (!source.isEnabled(DateTimeFeature.WRITE_DATE_TIMESTAMPS_AS_NANOSECONDS)) {
 			mapper.disable(DateTimeFeature.READ_DATE_TIMESTAMPS_AS_NANOSECONDS);
 		}

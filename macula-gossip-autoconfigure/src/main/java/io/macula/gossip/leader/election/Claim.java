@@ -67,17 +67,15 @@ record Claim(long version, long ticket, boolean isolated, boolean leading, Vote 
 	}
 
 	static @Nullable Claim read(@Nullable Term term) {
-		if (term instanceof TupleTerm tuple && tuple.size() >= 7 && TAG.equals(tuple.get(0))
+		if (term instanceof TupleTerm tuple && tuple.size() >= 8 && TAG.equals(tuple.get(0))
 				&& tuple.get(1) instanceof IntegerTerm version && version.isLong()
 				&& tuple.get(2) instanceof IntegerTerm ticket && ticket.isLong() && ticket.longValue() >= 0
 				&& ticket.longValue() < Long.MAX_VALUE) {
 			Vote vote = Vote.read(tuple.get(5));
 			JobReport jobs = JobReport.read(tuple.get(6));
-			// The baseline sends seven elements
-			boolean waiting = tuple.size() > 7 && AtomTerm.TRUE.equals(tuple.get(7));
 			if (vote != null && jobs != null) {
 				return new Claim(version.longValue(), ticket.longValue(), AtomTerm.TRUE.equals(tuple.get(3)),
-						AtomTerm.TRUE.equals(tuple.get(4)), vote, jobs, waiting);
+						AtomTerm.TRUE.equals(tuple.get(4)), vote, jobs, AtomTerm.TRUE.equals(tuple.get(7)));
 			}
 		}
 		return null;

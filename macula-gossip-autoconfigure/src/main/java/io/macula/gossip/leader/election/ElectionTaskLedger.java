@@ -6,7 +6,6 @@ import io.macula.gossip.leader.gate.DeclaredJob;
 import io.macula.gossip.leader.gate.MissedRuns;
 import io.macula.gossip.leader.gate.TaskLedger;
 import io.macula.gossip.leader.gate.TaskName;
-import io.macula.gossip.leader.report.JobState;
 import io.macula.gossip.leader.report.TaskTimes;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +42,7 @@ final class ElectionTaskLedger implements TaskLedger {
 		Announcement announcement;
 		synchronized (this.runner) {
 			this.runner.awaitPauseCheck();
-			TaskTimes.Task task = this.times.of(name, job);
+			TaskTimes.Task task = this.times.of(name);
 			// No successor starts the other tasks of this name
 			boolean continues = task.hasStarted(due);
 			if (due <= task.takenUntil()) {
@@ -94,8 +93,7 @@ final class ElectionTaskLedger implements TaskLedger {
 	@Override
 	public boolean wasStartedElsewhere(TaskName task, String job) {
 		synchronized (this.runner) {
-			JobState jobs = this.candidate.jobs();
-			return jobs.wasStartedElsewhere(periodicName(task, job)) || jobs.wasStartedByTheBaseline(job);
+			return this.candidate.jobs().wasStartedElsewhere(periodicName(task, job));
 		}
 	}
 

@@ -55,8 +55,7 @@ final class JobExchange {
 		if (peer.isNews(claim) && (peer.claim == null || peer.claim.jobs().running().isEmpty())) {
 			peer.runningSince = now;
 		}
-		peer.hasLed |= claim.leading();
-		this.jobs.received(claim.jobs(), peer.hasLed);
+		this.jobs.received(claim.jobs());
 	}
 
 	/**

@@ -36,8 +36,6 @@ final class LinkedInstance {
 
 	boolean hasFollowed;
 
-	boolean hasLed;
-
 	boolean hasQueued;
 
 	/** Whether its last claim said that it leads, while this node did. */

@@ -1,6 +1,5 @@
 package io.macula.gossip.leader.report;
 
-import java.util.Map;
 import java.util.Set;
 
 import io.macula.gossip.etf.BinaryTerm;
@@ -14,18 +13,16 @@ import org.jspecify.annotations.Nullable;
  * The jobs that an instance has.
  *
  * @param jobs the names of its {@linkplain DeclaredJob declared jobs}
- * @param cronRuns the times of {@link BaselineCronRuns}
  * @param otherMethods the names of its other {@code @LeaderOnly} methods, such as
  * listeners and those that a scheduler's task calls
  */
-public record JobInventory(Set<String> jobs, Map<String, Long> cronRuns, Set<String> otherMethods) {
+public record JobInventory(Set<String> jobs, Set<String> otherMethods) {
 
-	/** Fills the first element, which nobody reads. */
+	/** Fills the first element. Nobody reads that or the third, which must be a list. */
 	private static final Term UNUSED = BinaryTerm.ofUtf8("-");
 
 	public JobInventory {
 		jobs = Set.copyOf(jobs);
-		cronRuns = Map.copyOf(cronRuns);
 		otherMethods = Set.copyOf(otherMethods);
 	}
 
@@ -38,15 +35,14 @@ public record JobInventory(Set<String> jobs, Map<String, Long> cronRuns, Set<Str
 	}
 
 	Term toTerm() {
-		return TupleTerm.of(UNUSED, JobReport.toTerm(this.jobs), JobReport.timesToTerm(this.cronRuns),
-				JobReport.toTerm(this.otherMethods));
+		return TupleTerm.of(UNUSED, JobReport.toTerm(this.jobs), ListTerm.EMPTY, JobReport.toTerm(this.otherMethods));
 	}
 
 	static @Nullable JobInventory read(Term term) {
-		if (!(term instanceof TupleTerm tuple && tuple.size() >= 4 && tuple.get(2) instanceof ListTerm runs)) {
+		if (!(term instanceof TupleTerm tuple && tuple.size() >= 4)) {
 			return null;
 		}
-		return new JobInventory(JobReport.names(tuple.get(1)), JobReport.times(runs), JobReport.names(tuple.get(3)));
+		return new JobInventory(JobReport.names(tuple.get(1)), JobReport.names(tuple.get(3)));
 	}
 
 }

@@ -24,16 +24,16 @@ import org.jspecify.annotations.Nullable;
  * @param holdingCalls whether it holds its calls for silent nodes, because it may be cut
  * off
  * @param dueTimes for each of its tasks with a trigger, the last due time that is
- * accounted for; {@code null} from an instance of the baseline
+ * accounted for
  */
 public record JobReport(Set<String> started, Set<String> running, JobInventory inventory, boolean holdingCalls,
-		@Nullable Map<String, Long> dueTimes) {
+		Map<String, Long> dueTimes) {
 
 	/**
 	 * The report of an instance without jobs.
 	 */
-	public static final JobReport EMPTY = new JobReport(Set.of(), Set.of(),
-			new JobInventory(Set.of(), Map.of(), Set.of()), false, Map.of());
+	public static final JobReport EMPTY = new JobReport(Set.of(), Set.of(), new JobInventory(Set.of(), Set.of()), false,
+			Map.of());
 
 	/**
 	 * Maximum number of jobs that are read from other nodes.
@@ -47,7 +47,7 @@ public record JobReport(Set<String> started, Set<String> running, JobInventory i
 
 	public Term toTerm() {
 		return TupleTerm.of(toTerm(this.started), toTerm(this.running), this.inventory.toTerm(),
-				Term.of(this.holdingCalls), timesToTerm(Objects.requireNonNull(this.dueTimes)));
+				Term.of(this.holdingCalls), timesToTerm(this.dueTimes));
 	}
 
 	public static Term toTerm(Set<String> jobs) {
@@ -55,14 +55,12 @@ public record JobReport(Set<String> started, Set<String> running, JobInventory i
 	}
 
 	public static @Nullable JobReport read(Term term) {
-		if (!(term instanceof TupleTerm tuple && tuple.size() >= 3)) {
+		if (!(term instanceof TupleTerm tuple && tuple.size() >= 5)) {
 			return null;
 		}
 		JobInventory inventory = JobInventory.read(tuple.get(2));
-		// The baseline sends three elements
-		boolean holdingCalls = tuple.size() > 3 && AtomTerm.TRUE.equals(tuple.get(3));
-		return (inventory != null) ? new JobReport(names(tuple.get(0)), names(tuple.get(1)), inventory, holdingCalls,
-				(tuple.size() > 4) ? times(tuple.get(4)) : null) : null;
+		return (inventory != null) ? new JobReport(names(tuple.get(0)), names(tuple.get(1)), inventory,
+				AtomTerm.TRUE.equals(tuple.get(3)), times(tuple.get(4))) : null;
 	}
 
 	static Term timesToTerm(Map<String, Long> times) {

@@ -34,8 +34,6 @@ public final class JobState {
 	/** When an instance left while it was still running each job. */
 	private final Map<String, Long> leftRunning = new HashMap<>();
 
-	private final Set<String> startedByTheBaseline = new HashSet<>();
-
 	private final TaskTimes taskTimes = new TaskTimes();
 
 	private final LongSupplier wallClock;
@@ -73,7 +71,7 @@ public final class JobState {
 	}
 
 	public JobInventory inventory() {
-		return new JobInventory(this.declared.keySet(), this.taskTimes.reportForBaseline(), this.otherMethods);
+		return new JobInventory(this.declared.keySet(), this.otherMethods);
 	}
 
 	public void begin(String job) {
@@ -120,23 +118,12 @@ public final class JobState {
 
 	/**
 	 * Take another instance's report.
-	 * @param hasLed whether it has led since it linked
 	 */
-	public void received(JobReport report, boolean hasLed) {
-		this.taskTimes.merge(report, hasLed, this.wallClock.getAsLong());
+	public void received(JobReport report) {
+		this.taskTimes.merge(report, this.wallClock.getAsLong());
 		if (this.startedElsewhere.size() < JobReport.MAX_JOBS) {
 			this.startedElsewhere.addAll(report.started());
-			if (report.dueTimes() == null) {
-				this.startedByTheBaseline.addAll(report.started());
-			}
 		}
-	}
-
-	/**
-	 * Read for one release: the baseline reports its jobs, and not their tasks.
-	 */
-	public boolean wasStartedByTheBaseline(String job) {
-		return this.startedByTheBaseline.contains(job);
 	}
 
 	public boolean wasStartedElsewhere(String job) {

@@ -28,8 +28,6 @@ public final class TaskTimes {
 	/** Those that it has cancelled. Nothing is due until it schedules them again. */
 	private final Set<String> cancelled = new HashSet<>();
 
-	private final BaselineCronRuns baseline = new BaselineCronRuns();
-
 	/** The tasks that the leader lacked in the last step. */
 	private List<Task> lacked = List.of();
 
@@ -67,15 +65,6 @@ public final class TaskTimes {
 	}
 
 	/**
-	 * Return a task whose run makes its first call.
-	 */
-	public Task of(TaskName name, String job) {
-		Task task = of(name);
-		task.baselineKey = (name.cron() != null) ? BaselineCronRuns.keyOf(job, name.cron()) : null;
-		return task;
-	}
-
-	/**
 	 * Note which tasks the leader lacks, in a step. Their runs are not owed.
 	 * @param leader its report, if it is another instance
 	 */
@@ -88,7 +77,6 @@ public final class TaskTimes {
 			.map(Map.Entry::getValue)
 			.toList() : List.of();
 		this.lacked.forEach((task) -> task.lackedUntil = wallTime);
-		this.baseline.follow(leader != null && times == null, wallTime);
 	}
 
 	public Map<String, Long> report() {
@@ -97,24 +85,11 @@ public final class TaskTimes {
 		return report;
 	}
 
-	Map<String, Long> reportForBaseline() {
-		Map<String, Long> report = new HashMap<>();
-		for (Task task : this.tasks.values()) {
-			this.baseline.report(task.baselineKey, Math.max(task.here, task.takenUntil()), report);
-		}
-		return report;
-	}
-
 	/**
 	 * Take another instance's times.
-	 * @param hasLed whether it has led since it linked
 	 */
-	void merge(JobReport report, boolean hasLed, long wallTime) {
+	void merge(JobReport report, long wallTime) {
 		long limit = wallTime + MAX_SKEW_MILLIS;
-		if (report.dueTimes() == null) {
-			this.baseline.merge(report.inventory().cronRuns(), hasLed ? limit : 0);
-			return;
-		}
 		report.dueTimes().forEach((name, time) -> {
 			Task task = this.tasks.get(name);
 			if (time > limit) {
@@ -146,8 +121,6 @@ public final class TaskTimes {
 		/** The due time that is accounted for here, although it has yet to start. */
 		private long announced;
 
-		private @Nullable String baselineKey;
-
 		private TaskLedger.@Nullable LastStart lastStart;
 
 		/** The term in which this instance has last accounted for a run. */
@@ -158,11 +131,10 @@ public final class TaskTimes {
 		}
 
 		/**
-		 * Return the last due time that another leader has started, or may have.
+		 * Return the last due time that another leader has started.
 		 */
 		public long takenUntil() {
-			long baseline = TaskTimes.this.baseline.takenUntil(this.baselineKey);
-			return Math.max(this.elsewhere, (baseline > this.here) ? baseline : 0);
+			return this.elsewhere;
 		}
 
 		public long accountedUntil() {

@@ -4,9 +4,8 @@
  * with it. A <em>report</em> travels with each election message, the <em>claim</em>. It
  * lists the jobs that an instance has, has started and still runs. For each scheduled
  * task, it also has the last due time that is <em>accounted for</em>: that run has
- * started on some leader, or never will. The <em>baseline</em> is the previous release,
- * whose reports are read during a rolling upgrade. Start at {@code JobState}, this
- * instance's state, and {@code JobReport}, its wire form.
+ * started on some leader, or never will. Start at {@code JobState}, this instance's
+ * state, and {@code JobReport}, its wire form.
  */
 @Internal
 @NullMarked

@@ -77,8 +77,8 @@ public final class TrackingScheduler implements TaskScheduler {
 		// A mocked scheduler has none
 		Clock clock = Objects.requireNonNullElseGet(getClock(), Clock::systemDefaultZone);
 		DueTimes dueTimes = new DueTimes(trigger, clock);
-		String cron = (trigger instanceof CronTrigger known) ? known.getExpression() : null;
-		TrackedTask task = add(body, Objects.requireNonNullElse(cron, "trigger"), cron, new Schedule(dueTimes, null));
+		String when = (trigger instanceof CronTrigger known) ? known.getExpression() : "trigger";
+		TrackedTask task = add(body, when, new Schedule(dueTimes, null));
 		return submit(task, body, (tracked) -> this.target.schedule(tracked, dueTimes));
 	}
 
@@ -117,8 +117,7 @@ public final class TrackingScheduler implements TaskScheduler {
 		if (isLeftAlone(body)) {
 			return schedule.apply(body);
 		}
-		return submit(add(body, Objects.toString(period, "once"), null, new Schedule(null, period)), body,
-				schedule::apply);
+		return submit(add(body, Objects.toString(period, "once"), new Schedule(null, period)), body, schedule::apply);
 	}
 
 	/**
@@ -128,9 +127,9 @@ public final class TrackingScheduler implements TaskScheduler {
 		return body instanceof Adapter || this.exempt.test(body);
 	}
 
-	private TrackedTask add(Runnable body, String when, @Nullable String cron, Schedule schedule) {
+	private TrackedTask add(Runnable body, String when, Schedule schedule) {
 		String description = StringUtils.truncate(LOCAL.matcher(body.toString()).replaceAll(""), MAX_DESCRIPTION);
-		return this.tasks.add(new TaskName(description + " " + when, cron), schedule, (run) -> run.execute(body),
+		return this.tasks.add(new TaskName(description + " " + when), schedule, (run) -> run.execute(body),
 				(late) -> this.target.schedule(new Adapter(body, late), Instant.EPOCH));
 	}
 

@@ -19,9 +19,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class ClaimTests {
 
-	private final Claim claim = new Claim(3, 1, false, true, new Vote(NodeName.of("a@host"), true, 2, true, "test"),
-			new JobReport(Set.of("a"), Set.of("b"), new JobInventory(Set.of("a", "b"), Map.of("a", 7L), Set.of("c")),
-					true, Map.of("a 0 * * * * *", 7L)),
+	private final Claim claim = new Claim(
+			3, 1, false, true, new Vote(NodeName.of("a@host"), true, 2, true, "test"), new JobReport(Set.of("a"),
+					Set.of("b"), new JobInventory(Set.of("a", "b"), Set.of("c")), true, Map.of("a 0 * * * * *", 7L)),
 			true);
 
 	private final List<Term> elements = new ArrayList<>(((TupleTerm) this.claim.toTerm()).elements());

@@ -48,7 +48,7 @@ final class SimulatedTask {
 		this.scheduler = scheduler;
 		this.clock = time.withZone(ZoneOffset.UTC);
 		this.dueTimes = cron ? new DueTimes(new CronTrigger(job.cron(), ZoneOffset.UTC), this.clock) : null;
-		this.task = tasks.add(new TaskName(job.name(), cron ? job.cron() : null),
+		this.task = tasks.add(new TaskName(job.name()),
 				new Schedule(this.dueTimes, cron ? null : Duration.ofMillis(job.period())),
 				(run) -> body.accept(run, () -> {
 					if (!run.isLate()) {

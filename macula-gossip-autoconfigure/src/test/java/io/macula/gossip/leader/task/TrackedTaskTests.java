@@ -31,7 +31,7 @@ import static org.mockito.Mockito.times;
  */
 class TrackedTaskTests {
 
-	private static final TaskName NAME = new TaskName("daily", null);
+	private static final TaskName NAME = new TaskName("daily");
 
 	private final JobGate gate = mock(JobGate.class);
 

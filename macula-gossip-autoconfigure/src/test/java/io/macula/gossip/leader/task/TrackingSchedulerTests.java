@@ -51,7 +51,7 @@ class TrackingSchedulerTests {
 		registrar.setTaskScheduler(mock(TaskScheduler.class));
 		beans.getBeanProvider(SchedulingConfigurer.class).forEach((each) -> each.configureTasks(registrar));
 		registrar.getScheduler().scheduleAtFixedRate(task, Duration.ofHours(1));
-		then(tasks).should().add(eq(new TaskName(name + " PT1H", null)), any(), any(), any());
+		then(tasks).should().add(eq(new TaskName(name + " PT1H")), any(), any(), any());
 	}
 
 	static class Report implements Runnable {

@@ -44,8 +44,7 @@ class MixedValuesIntegrationTests {
 		Differences differences = exchange(onBoot4(Build.BASELINE));
 		// Each process keeps its own random id in this sample
 		assertThat(names(differences.toCurrent())).containsExactly("FinalFields.Payer");
-		// The baseline reads a Timestamp only to the millisecond
-		assertThat(names(differences.fromCurrent())).containsExactly("JdkValues.SqlTimestamp", "FinalFields.Payer");
+		assertThat(names(differences.fromCurrent())).containsExactly("FinalFields.Payer");
 	}
 
 	private static List<String> names(List<String> differences) {

@@ -26,9 +26,7 @@ public final class JacksonConverters {
 	 * Create the converter of the version that a class loader has.
 	 */
 	public static Object of(ClassLoader version, boolean jackson2, Supplier<?> mapper) {
-		String inBaseline = PACKAGE + (jackson2 ? "Jackson2MessageConverter" : "JacksonMessageConverter");
-		String name = (version.getResource(ClassUtils.convertClassNameToResourcePath(inBaseline) + ".class") != null)
-				? inBaseline : PACKAGE + (jackson2 ? "jackson2" : "jackson3") + ".JacksonMessageConverter";
+		String name = PACKAGE + (jackson2 ? "jackson2" : "jackson3") + ".JacksonMessageConverter";
 		return ReflectionTestUtils.invokeMethod(ClassUtils.resolveClassName(name, version), "of", mapper);
 	}
 

@@ -46,9 +46,9 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /**
  * Contract tests for the settings of Spring Boot's mapper. With each serialization
- * feature, date feature and inclusion changed in turn, every value arrives equal, also on
- * the baseline. So does each value from the baseline that arrives equal on the baseline
- * itself. The JVM is in New York, so that its zone differs from the mapper's.
+ * feature, date feature and inclusion changed in turn, every value arrives equal, also to
+ * and from the baseline. The JVM is in New York, so that its zone differs from the
+ * mapper's.
  */
 @Isolated
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -92,26 +92,8 @@ class MapperSettingsValueContractTests {
 		Converter current = current(settings);
 		Converter old = Converter.of(this.baseline, mapper(settings));
 		values(settings).forEach((value) -> {
-			// The baseline's reader drops these digits
-			boolean truncated = value instanceof JdkValues.SqlTimestamp || settings.contains("MSECS_ON_READ");
-			assertThat(truncated ? toMillis(current.send(value, old)) : current.send(value, old))
-				.isEqualTo(truncated ? toMillis(ValueDump.of(value)) : ValueDump.of(value));
-			if (!(value instanceof SensitiveValues.InstantPattern)
-					&& old.send(value, old).equals(ValueDump.of(value))) {
-				assertThat(old.send(value, current)).isEqualTo(ValueDump.of(value));
-			}
+			assertThat(List.of(current.send(value, old), old.send(value, current))).containsOnly(ValueDump.of(value));
 		});
-	}
-
-	@Test
-	@Requires(Baseline.class)
-	void daysAndMillisecondsFromTheBaselineShouldArriveEqual() {
-		String settings = DATES + "write-durations-as-timestamps=true;" + MILLIS;
-		Converter old = Converter.of(this.baseline, mapper(settings));
-		assertThat(values(settings))
-			.filteredOn((value) -> value instanceof SensitiveValues.SqlDay || value instanceof SensitiveValues.Timeout)
-			.hasSize(2)
-			.allSatisfy((value) -> assertThat(old.send(value, current(settings))).isEqualTo(ValueDump.of(value)));
 	}
 
 	@ParameterizedTest
@@ -204,10 +186,6 @@ class MapperSettingsValueContractTests {
 			values.add(new SensitiveValues.RefusesNull());
 		}
 		return values;
-	}
-
-	private static String toMillis(String dump) {
-		return dump.replaceAll("(\\.\\d{3})\\d+", "$1").replace(".000", "");
 	}
 
 	private Converter current(String settings) {

@@ -3,17 +3,14 @@ package io.macula.gossip.integration.hazelcast;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import com.hazelcast.cluster.Address;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
-import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.integration.fixture.Cluster;
@@ -21,7 +18,6 @@ import io.macula.gossip.test.GossipTestCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,8 +42,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class HazelcastTests {
 
 	private static final String ENABLED = "macula.gossip.hazelcast.enabled=true";
-
-	private static final String DISCOVERY = "macula_gossip_hazelcast";
 
 	private final Cluster cluster = new Cluster();
 
@@ -96,38 +90,6 @@ class HazelcastTests {
 		hazelcast(first).getMap("stock").put("apples", 3);
 		ApplicationContext second = this.cluster.start(application, Application.class, ENABLED, file);
 		assertThat(hazelcast(second).getMap("stock").containsKey("apples")).isEqualTo(shared);
-	}
-
-	/**
-	 * A node of 0.8.0 sends this request to every application.
-	 */
-	@Tag("slow")
-	@ParameterizedTest
-	@CsvSource({ "billing, false", "orders, true" })
-	void memberWithTheDefaultClusterNameShouldAnswerOnlyItsOwnApplication(String application, boolean answered) {
-		ApplicationContext member = this.cluster.start("orders", Application.class, ENABLED);
-		Object answer = this.cluster.start(application, Application.class)
-			.getBean(GossipClusterService.class)
-			.getMessenger()
-			.call(Cluster.name(member), DISCOVERY, "dev", Duration.ofSeconds(30))
-			.join();
-		assertThat(answer != null).as("answered with %s", answer).isEqualTo(answered);
-	}
-
-	/**
-	 * A node of 0.8.0 answers every application in this form.
-	 */
-	@Tag("slow")
-	@ParameterizedTest
-	@CsvSource({ "billing, 1", "orders, 2" })
-	void memberWithTheDefaultClusterNameShouldAskOnlyItsOwnApplication(String application, int members) {
-		ApplicationContext old = this.cluster.start(application, Application.class, ENABLED);
-		Address address = hazelcast(old).getCluster().getLocalMember().getAddress();
-		GossipMessenger messenger = old.getBean(GossipClusterService.class).getMessenger();
-		messenger.unregister(DISCOVERY);
-		messenger.register(DISCOVERY, (request) -> List.of("dev", address.getHost(), address.getPort(), true));
-		assertThat(hazelcast(this.cluster.start("orders", Application.class, ENABLED)).getCluster().getMembers())
-			.hasSize(members);
 	}
 
 	@Test
