@@ -22,14 +22,18 @@ import org.springframework.aot.hint.annotation.Reflective;
  * to a task that is given directly to a {@code TaskScheduler}. Only the latest
  * {@code cron} run starts late, within ten minutes, and the others are reported. A
  * {@code fixedDelay} or {@code fixedRate} job starts late unless a leader has started it
- * since the instance joined. A run's first call decides for all its calls, until 30
- * seconds after the lead changes. For long jobs, raise
+ * since the instance joined. A run's first call waits for the first election, and decides
+ * for all its calls. That ends once an admitted run has had no link to the leader for 30
+ * seconds, or a skipped one has been on the leader for as long. For long jobs, raise
  * {@code spring.task.scheduling.pool.size}.
  * <p>
  * A start-up task, such as a runner, a listener for {@code ApplicationReadyEvent} or a
  * job with only {@code initialDelay}, runs once on each instance that comes to lead, so
  * it must be safe to repeat. Runners and listeners run in their usual order, on a
- * background thread.
+ * background thread. If one throws, the later ones do not run.
+ * <p>
+ * A leader yields if a method has failed three times in a row and for 10 seconds, unless
+ * that has happened on every other ready candidate within ten minutes.
  * <p>
  * An {@code @Async} job checks for leadership when its thread starts it. A follower that
  * skips a {@code @Transactional} job opens no transaction. A {@code @Retryable} job

@@ -15,6 +15,7 @@ import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.lifecycle.ContextTree;
 import io.macula.gossip.autoconfigure.metadata.ApplicationName;
+import io.macula.gossip.cloud.Rotation;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.election.ElectionSettings;
@@ -24,6 +25,7 @@ import io.macula.gossip.leader.runner.GossipLeadership;
 import io.macula.gossip.leader.runner.IntegrationLeaderEvents;
 import io.macula.gossip.leader.runner.LeaderShutdown;
 import io.macula.gossip.leader.runner.LeadershipPublisher;
+import io.macula.gossip.leader.task.TaskAdapters;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.Standalone;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.integration.leader.event.OnGrantedEvent;
@@ -59,12 +62,13 @@ public final class GossipLeaderAutoConfiguration {
 	@ConditionalOnFeature(FeatureSwitch.LEADER)
 	@ConditionalOnSingleCandidate(GossipClusterService.class)
 	@EnableConfigurationProperties(GossipProperties.class)
+	@ImportRuntimeHints(TaskAdapters.Hints.class)
 	static class ElectionConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean(Leadership.class)
 		GossipLeadership gossipLeadership(GossipClusterService cluster, GossipProperties properties,
-				ApplicationContext context) {
+				ApplicationContext context, ObjectProvider<Rotation> rotations) {
 			// A mocked service has no mode of its own
 			if (Standalone.isActive(cluster) || (properties.isStandalone() && Mocks.messengerOf(cluster).isEmpty())) {
 				return GossipLeadership.standalone(cluster, properties.getLeader().isCandidate(),
@@ -80,11 +84,13 @@ public final class GossipLeaderAutoConfiguration {
 				throw new GossipConfigurationException("leader.minimum-nodes",
 						minimum + " is not a number of instances.", "Use 1 or more; this instance counts too.");
 			}
+			Rotation rotation = rotations.getIfUnique();
 			return new GossipLeadership(cluster,
 					new ElectionSettings(properties.getLeader().isCandidate(), minimum, minorityWait(properties),
 							properties.getInterval().multipliedBy(2), PauseLimit.of(properties),
 							minPause(properties.getInterval())),
 					applicationName(context.getEnvironment()),
+					() -> rotation == null || !rotation.has(Rotation.Reason.UNHEALTHY),
 					new LeadershipPublisher(ContextTree.synchronousPublisherOf(context)));
 		}
 

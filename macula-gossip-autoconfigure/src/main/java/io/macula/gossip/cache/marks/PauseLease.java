@@ -1,21 +1,22 @@
 package io.macula.gossip.cache.marks;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+
+import io.macula.gossip.support.ClockReading;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Notices that this process has been paused for so long that the other instances may have
  * declared it down, and made changes without it. A timer renews the lease, and each read
- * checks it, because a waiting request can run before the timer does. It uses the wall
- * clock, which also runs while the machine sleeps. Thread-safe.
+ * checks it, because a waiting request can run before the timer does. Thread-safe.
  */
 public final class PauseLease {
 
-	private static final long NONE = 0;
-
 	private final ReentrantLock clearing = new ReentrantLock();
 
-	private volatile long renewedAt = NONE;
+	private volatile @Nullable ClockReading renewedAt;
 
 	private volatile long limitMillis;
 
@@ -39,11 +40,11 @@ public final class PauseLease {
 	 */
 	public boolean renew(boolean needed) {
 		// Read first, because the process can pause here too
-		long now = System.currentTimeMillis();
+		ClockReading now = ClockReading.now();
 		if (hasExpired()) {
 			return false;
 		}
-		this.renewedAt = needed ? now : NONE;
+		this.renewedAt = needed ? now : null;
 		return true;
 	}
 
@@ -59,7 +60,7 @@ public final class PauseLease {
 	private void clearOnce() {
 		this.clearing.lock();
 		try {
-			long now = System.currentTimeMillis();
+			ClockReading now = ClockReading.now();
 			if (hasExpired()) {
 				this.clearAll.run();
 				this.renewedAt = now;
@@ -78,8 +79,10 @@ public final class PauseLease {
 	}
 
 	private boolean hasExpired() {
-		long renewedAt = this.renewedAt;
-		return renewedAt != NONE && Math.abs(System.currentTimeMillis() - renewedAt) > this.limitMillis;
+		ClockReading renewedAt = this.renewedAt;
+		// A cache hit reads only one clock
+		return renewedAt != null && Math.abs(System.currentTimeMillis() - renewedAt.millis()) > this.limitMillis
+				&& renewedAt.nanosUntil(ClockReading.now()) > TimeUnit.MILLISECONDS.toNanos(this.limitMillis);
 	}
 
 }

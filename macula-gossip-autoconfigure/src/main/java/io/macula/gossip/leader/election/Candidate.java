@@ -56,6 +56,8 @@ public final class Candidate {
 
 	private final FullerCandidates fullerCandidates;
 
+	private final FitterCandidates fitterCandidates;
+
 	private final ElectionLog log;
 
 	private final ElectionWarnings warnings;
@@ -101,6 +103,7 @@ public final class Candidate {
 		this.cutOffCheck = new CutOffCheck(settings, logger);
 		this.minorityWait = new MinorityWait(settings.minorityWait(), logger, wallClock);
 		this.fullerCandidates = new FullerCandidates(this.jobs, logger);
+		this.fitterCandidates = new FitterCandidates(this.jobs, logger);
 		this.log = new ElectionLog(logger);
 		this.pauseCheck = new PauseCheck(settings.minPause());
 		this.warnings = new ElectionWarnings(settings, logger);
@@ -158,6 +161,7 @@ public final class Candidate {
 			// The others must not rely on an instance that is about to leave
 			boolean leaving = (!active || view.closing()) && !election.claim().hasTicket();
 			reportIf(this.jobs.setHoldingCalls(this.cutOffCheck.isHoldingCalls() && !leaving));
+			reportIf(this.jobs.reportLongRuns());
 			this.callsHeldElsewhere = election.claims().anyMatch((entry) -> entry.getValue().jobs().holdingCalls());
 			this.confirmations.check(election, now);
 			this.warnings.reportRivals(election, view.cluster()::hasPeers);
@@ -168,7 +172,7 @@ public final class Candidate {
 		NodeName leader = (election != null) ? election.leader(now) : null;
 		this.log.leaderIs(leader);
 		this.jobs.taskTimes()
-			.follow((election != null && leader != null) ? election.jobs().reportOf(leader) : null,
+			.follow((election != null && leader != null) ? election.jobs().tasksOf(leader) : null,
 					this.wallClock.getAsLong());
 		if (view != null && election != null && active) {
 			this.warnings.check(election, view.cluster(), now);
@@ -214,6 +218,20 @@ public final class Candidate {
 	}
 
 	/**
+	 * Count a time that the monotonic clock has missed as a pause.
+	 */
+	void slept(long nanos) {
+		this.pauseCheck.slept(nanos);
+		if (this.election != null) {
+			this.election.slept(nanos);
+		}
+	}
+
+	long wallTime() {
+		return this.wallClock.getAsLong();
+	}
+
+	/**
 	 * Return whether time alone may have changed a decision.
 	 */
 	boolean isStepDue(long now) {
@@ -244,6 +262,7 @@ public final class Candidate {
 		Map<NodeName, ?> peers = this.lostLeaders.addTo(links, election, view.cluster(), now);
 		election.history().linksChange(peers, view.cluster()::hasLeft);
 		this.fullerCandidates.check(election, now);
+		this.fitterCandidates.check(election, view.cluster().isHealthy(), now);
 		election.setStopping(!active || view.closing());
 		election.follow(peers, now);
 		this.cutOffCheck.step(election, view.cluster(), now);
@@ -260,7 +279,7 @@ public final class Candidate {
 		}
 		if (leading != null && leading != before) {
 			this.term++;
-			this.missedRunTracker.granted(leading);
+			this.missedRunTracker.granted(leading, wallTime());
 			this.listeners.publish(true);
 		}
 
@@ -365,10 +384,15 @@ public final class Candidate {
 	}
 
 	void end(String job) {
-		this.jobs.end(job);
+		boolean reported = this.jobs.end(job);
 		if (this.election != null) {
-			this.election.jobEnded();
+			this.election.jobEnded(reported);
 		}
+	}
+
+	void completed(String job, boolean success, long now) {
+		this.fitterCandidates.completed(job, success, now);
+		reportIf(success && this.election != null && this.election.jobs().succeeded(job));
 	}
 
 	long term() {

@@ -9,6 +9,7 @@ import io.macula.gossip.etf.IntegerTerm;
 import io.macula.gossip.etf.Term;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.leader.report.JobReport;
+import io.macula.gossip.leader.report.Standing;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,10 @@ record Claim(long version, long ticket, boolean isolated, boolean leading, Vote 
 
 	boolean hasTicket() {
 		return this.ticket != 0;
+	}
+
+	Standing standing() {
+		return this.jobs.progress().standing();
 	}
 
 	/**

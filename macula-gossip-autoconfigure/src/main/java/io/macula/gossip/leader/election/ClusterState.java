@@ -79,6 +79,11 @@ public interface ClusterState {
 	boolean hasPeers();
 
 	/**
+	 * Return whether no health check has taken this instance out of rotation.
+	 */
+	boolean isHealthy();
+
+	/**
 	 * Return whether this node is ready, or has ever been.
 	 */
 	boolean hasBeenReady();

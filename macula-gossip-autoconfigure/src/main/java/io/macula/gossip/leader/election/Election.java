@@ -172,9 +172,10 @@ final class Election {
 
 	/**
 	 * A job of this node has ended.
+	 * @param reported whether the peers know of it as unfinished
 	 */
-	void jobEnded() {
-		if (!this.leader) {
+	void jobEnded(boolean reported) {
+		if (reported || !this.leader) {
 			renew();
 		}
 	}
@@ -212,6 +213,19 @@ final class Election {
 
 	Stream<Map.Entry<NodeName, Claim>> claims() {
 		return this.peers.claims();
+	}
+
+	/**
+	 * Return the candidates that could lead after this node, in their order.
+	 */
+	Stream<Map.Entry<NodeName, Claim>> queuedBehind() {
+		Map.Entry<NodeName, Claim> own = Map.entry(this.self, this.claim);
+		return claims()
+			.filter((other) -> this.claim.hasTicket() && other.getValue().hasTicket()
+					&& other.getValue().vote().eligible()
+					&& other.getValue().vote().environment().equals(ownVote().environment())
+					&& Claim.RANK.compare(own, other) < 0)
+			.sorted(Claim.RANK);
 	}
 
 	Set<NodeName> candidates() {
@@ -305,6 +319,10 @@ final class Election {
 	 */
 	void keepAwake(long now) {
 		this.steppedAt = now;
+	}
+
+	void slept(long nanos) {
+		this.steppedAt -= nanos;
 	}
 
 	/**
@@ -479,6 +497,7 @@ final class Election {
 	void confirmed(Call call, Claim claim) {
 		call.peer().calling = false;
 		call.peer().confirmed = call.claim().version();
+		call.peer().unconfirmedJobs.removeAll(call.claim().jobs().started());
 		record(call.peer(), claim);
 	}
 

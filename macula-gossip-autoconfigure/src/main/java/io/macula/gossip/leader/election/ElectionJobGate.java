@@ -67,6 +67,28 @@ public final class ElectionJobGate implements JobGate {
 	}
 
 	@Override
+	public boolean isKnownToTheLeader() {
+		synchronized (this.runner) {
+			Election election = this.candidate.election();
+			return leads() || (election != null && election.followsALeader());
+		}
+	}
+
+	@Override
+	public void completed(String job, boolean success) {
+		synchronized (this.runner) {
+			this.candidate.completed(job, success, this.loop.now());
+		}
+	}
+
+	@Override
+	public boolean awaitsFirstElection() {
+		synchronized (this.runner) {
+			return this.loop.awaitsFirstElection();
+		}
+	}
+
+	@Override
 	public TaskLedger tasks() {
 		return new ElectionTaskLedger(this.runner, this.candidate, this.leader);
 	}

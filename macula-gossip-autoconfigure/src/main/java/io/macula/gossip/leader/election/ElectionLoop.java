@@ -13,6 +13,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.channel.Audience;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.etf.Term;
+import io.macula.gossip.support.ClockReading;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +73,9 @@ public final class ElectionLoop {
 	/**
 	 * Read without the lock, which is held while the application's metadata is computed.
 	 */
-	private volatile Outcome outcome = new Outcome(null, false, 0);
+	private volatile Outcome outcome = new Outcome(null, false, new ClockReading(0, 0));
+
+	private ClockReading readAt;
 
 	public ElectionLoop(ElectionSettings settings, ClusterState cluster, Audience instances, Candidate candidate,
 			LeaderObserver observer, LongSupplier clock) {
@@ -82,6 +85,7 @@ public final class ElectionLoop {
 		this.candidate = candidate;
 		this.observer = observer;
 		this.clock = clock;
+		this.readAt = readClocks();
 	}
 
 	Candidate candidate() {
@@ -114,7 +118,25 @@ public final class ElectionLoop {
 	}
 
 	private boolean isFresh(Outcome outcome) {
-		return now() - outcome.at() <= this.settings.maxPause().toNanos();
+		return outcome.at().nanosUntil(readClocks()) <= this.settings.maxPause().toNanos();
+	}
+
+	private ClockReading readClocks() {
+		return new ClockReading(now(), this.candidate.wallTime());
+	}
+
+	/**
+	 * Like {@link #now()}, but first count a sleep of the machine as a pause. It shortens
+	 * no timeout, because a clock correction looks the same.
+	 */
+	private long wakeUp() {
+		ClockReading before = this.readAt;
+		this.readAt = readClocks();
+		long slept = before.nanosUntil(this.readAt) - (this.readAt.nanos() - before.nanos());
+		if (slept > this.settings.minPause().toNanos()) {
+			this.candidate.slept(slept);
+		}
+		return this.readAt.nanos();
 	}
 
 	/**
@@ -133,7 +155,7 @@ public final class ElectionLoop {
 	 * yet if it still leads.
 	 */
 	public boolean isLeadInDoubt() {
-		return this.override == null && this.candidate.isLeadInDoubt(now());
+		return this.override == null && this.candidate.isLeadInDoubt(wakeUp());
 	}
 
 	/**
@@ -251,11 +273,11 @@ public final class ElectionLoop {
 	private boolean keepAwake() {
 		boolean unchanged = readInputs().equals(this.inputs);
 		// After the links, as in a decision
-		long now = now();
+		long now = wakeUp();
 		if (!unchanged || !this.candidate.keepAwake(now)) {
 			return false;
 		}
-		this.outcome = new Outcome(this.outcome.leader(), this.outcome.self(), now);
+		this.outcome = new Outcome(this.outcome.leader(), this.outcome.self(), this.readAt);
 		return true;
 	}
 
@@ -275,10 +297,10 @@ public final class ElectionLoop {
 		this.inputs = inputs;
 		NodeName self = inputs.self();
 		// After the links, so that a pause cannot close one without showing in the time
-		long now = now();
+		long now = wakeUp();
 		if (self != null && !this.settings.candidate()) {
 			this.observer.poll(this.links.keySet().stream().filter((node) -> !node.equals(self)).toList(), now);
-			this.outcome = new Outcome(this.observer.leader(), false, now);
+			this.outcome = new Outcome(this.observer.leader(), false, this.readAt);
 			this.candidate.observe(this.outcome.leader(), this.running, now);
 			return;
 		}
@@ -287,7 +309,7 @@ public final class ElectionLoop {
 				: null, this.running, now);
 		Election election = this.candidate.election();
 		this.outcome = new Outcome((election != null) ? election.leader(now) : null,
-				election != null && election.isLeader(now), now);
+				election != null && election.isLeader(now), this.readAt);
 		this.firstElectionOver |= this.outcome.leader() != null;
 		if (this.joinedAt == null && election != null && election.hasListened()) {
 			this.joinedAt = now;
@@ -368,7 +390,7 @@ public final class ElectionLoop {
 
 	}
 
-	private record Outcome(@Nullable NodeName leader, boolean self, long at) {
+	private record Outcome(@Nullable NodeName leader, boolean self, ClockReading at) {
 	}
 
 }

@@ -53,6 +53,7 @@ final class ElectionTaskLedger implements TaskLedger {
 				return null;
 			}
 			this.runner.jobBegun(job);
+			this.candidate.reportIf(this.candidate.jobs().reportRun(job, due) && continues);
 			announcement = new Announcement(task, job, due, continues ? null : this.candidate.election());
 		}
 		this.runner.sendClaims();
@@ -120,6 +121,13 @@ final class ElectionTaskLedger implements TaskLedger {
 	}
 
 	@Override
+	public void runStarted(TaskName task, long due, boolean late) {
+		synchronized (this.runner) {
+			this.candidate.reportIf(this.times.of(task).runStarted(due, late));
+		}
+	}
+
+	@Override
 	public void ranWithoutCall(TaskName task, long due) {
 		synchronized (this.runner) {
 			if (this.leader.getAsBoolean()) {
@@ -151,8 +159,9 @@ final class ElectionTaskLedger implements TaskLedger {
 	}
 
 	/**
-	 * Tells the other candidates of a run. It may start once most of them know of it, or
-	 * the rest are down and this instance still leads. Created under the lock.
+	 * Tells the other candidates of a run. It may start once half of them know of it, as
+	 * a leader needs to stay, or the rest are down and this instance still leads. Created
+	 * under the lock.
 	 */
 	private final class Announcement implements Start {
 
@@ -204,18 +213,18 @@ final class ElectionTaskLedger implements TaskLedger {
 		public boolean isDecided() {
 			synchronized (ElectionTaskLedger.this.runner) {
 				Election election = this.election;
-				return election == null || isKnownToMost(election)
+				return election == null || isKnownToHalf(election)
 						|| election != ElectionTaskLedger.this.candidate.election()
 						|| election.peers().stream().allMatch((peer) -> election.hasConfirmed(peer, this.version));
 			}
 		}
 
-		private boolean isKnownToMost(Election election) {
+		private boolean isKnownToHalf(Election election) {
 			long confirmed = election.candidates()
 				.stream()
 				.filter((peer) -> election.hasConfirmed(peer, this.version))
 				.count();
-			return 2 * (1 + confirmed) > this.candidates;
+			return 2 * (1 + confirmed) >= this.candidates;
 		}
 
 		@Override
@@ -225,7 +234,7 @@ final class ElectionTaskLedger implements TaskLedger {
 				for (int waits = 0; mayWait && waits < MAX_WAITS && !isDecided(); waits++) {
 					runner.awaitAnswers(this::isDecided);
 				}
-				boolean starts = this.election == null || isKnownToMost(this.election)
+				boolean starts = this.election == null || isKnownToHalf(this.election)
 						|| ElectionTaskLedger.this.leader.getAsBoolean();
 				if (starts) {
 					this.task.started(this.job, this.due);

@@ -59,12 +59,8 @@ final class FullerCandidates {
 		if (election.claims().noneMatch((other) -> inventory(other).jobs().size() > jobs)) {
 			return null;
 		}
-		Map.Entry<NodeName, Claim> own = Map.entry(election.self(), election.claim());
 		JobInventory inventory = this.jobs.inventory();
-		return election.claims()
-			.filter((other) -> own.getValue().hasTicket() && mayLead(other.getValue(), election)
-					&& Claim.RANK.compare(own, other) < 0)
-			.sorted(Claim.RANK)
+		return election.queuedBehind()
 			.takeWhile((other) -> inventory(other).includes(inventory))
 			.filter((other) -> inventory(other).jobs().size() > jobs)
 			.map(Map.Entry::getKey)
@@ -74,11 +70,6 @@ final class FullerCandidates {
 
 	private static JobInventory inventory(Map.Entry<NodeName, Claim> candidate) {
 		return candidate.getValue().jobs().inventory();
-	}
-
-	private static boolean mayLead(Claim other, Election election) {
-		return other.hasTicket() && other.vote().eligible()
-				&& other.vote().environment().equals(election.ownVote().environment());
 	}
 
 }

@@ -7,8 +7,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.leader.report.JobProgress;
 import io.macula.gossip.leader.report.JobReport;
 import io.macula.gossip.leader.report.JobState;
+import io.macula.gossip.leader.report.TaskTimes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,12 +30,16 @@ final class JobExchange {
 	}
 
 	/**
-	 * Return the report to send to a peer. A leader reports no running jobs, because no
-	 * other node starts one, and a report at each run would load the network.
+	 * Return the report to send to a peer, with the due times that it lacks. A leader
+	 * reports no running jobs, because no other node starts one.
 	 */
 	JobReport reportFor(LinkedInstance peer, boolean leader) {
-		return new JobReport(peer.startedJobs, leader ? Set.of() : this.jobs.running(), this.jobs.inventory(),
-				this.jobs.isHoldingCalls(), this.jobs.taskTimes().report());
+		TaskTimes times = this.jobs.taskTimes();
+		long base = times.baseFor(peer.confirmedTimes);
+		return new JobReport(peer.unconfirmedJobs, leader ? Set.of() : this.jobs.running(), this.jobs.inventory(),
+				this.jobs.isHoldingCalls(), times.report(base),
+				new JobProgress(base, times.lastChange(), peer.receivedTimes, this.jobs.unfinished(), times.unstarted(),
+						this.jobs.standing(), peer.succeededJobs));
 	}
 
 	/**
@@ -43,7 +49,19 @@ final class JobExchange {
 	boolean started(String job) {
 		boolean news = false;
 		for (LinkedInstance peer : this.peers.all()) {
-			news |= peer.startedJobs.add(job);
+			news |= peer.startedJobs.add(job) && peer.unconfirmedJobs.add(job);
+		}
+		return news;
+	}
+
+	/**
+	 * A job has succeeded on this node.
+	 * @return whether a peer on which it has failed does not know that yet
+	 */
+	boolean succeeded(String job) {
+		boolean news = false;
+		for (LinkedInstance peer : this.peers.all()) {
+			news |= peer.claim != null && peer.claim.standing().failing().contains(job) && peer.succeededJobs.add(job);
 		}
 		return news;
 	}
@@ -55,6 +73,18 @@ final class JobExchange {
 		if (peer.isNews(claim) && (peer.claim == null || peer.claim.jobs().running().isEmpty())) {
 			peer.runningSince = now;
 		}
+		JobProgress progress = claim.jobs().progress();
+		if (peer.isNews(claim)) {
+			peer.succeededJobs.retainAll(progress.standing().failing());
+		}
+		// An instance of the baseline sends all its times, without numbers
+		if (progress.base() == 0 && (peer.isNews(claim) || progress.lastChange() > peer.receivedTimes)) {
+			peer.tasks = claim.jobs().dueTimes().keySet();
+		}
+		if (progress.base() <= peer.receivedTimes) {
+			peer.receivedTimes = Math.max(peer.receivedTimes, progress.lastChange());
+		}
+		peer.confirmedTimes = progress.received();
 		this.jobs.received(claim.jobs());
 	}
 
@@ -111,6 +141,14 @@ final class JobExchange {
 	@Nullable JobReport reportOf(NodeName node) {
 		LinkedInstance peer = this.peers.get(node);
 		return (peer != null && peer.claim != null) ? peer.claim.jobs() : null;
+	}
+
+	/**
+	 * Return the tasks of another candidate, or {@code null} if they are not known.
+	 */
+	@Nullable Set<String> tasksOf(NodeName node) {
+		LinkedInstance peer = this.peers.get(node);
+		return (peer != null && peer.claim != null) ? peer.tasks : null;
 	}
 
 }

@@ -1,5 +1,6 @@
 package io.macula.gossip.leader.election;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.leader.report.JobReport;
 
 /**
  * Remembers what the warnings need to know of other leaders: whether one has led beside
@@ -22,6 +24,9 @@ final class LeaderHistory {
 
 	/** The candidates that went down without leaving. They may lead elsewhere. */
 	private final Set<NodeName> lost = new HashSet<>();
+
+	/** The last report of each lost candidate, until there is a leader again. */
+	private final Map<NodeName, JobReport> lastReports = new HashMap<>();
 
 	private Map<NodeName, ?> links = Map.of();
 
@@ -69,11 +74,19 @@ final class LeaderHistory {
 		}
 		this.links = links;
 		this.lost.removeIf(links::containsKey);
+		this.lastReports.keySet().retainAll(this.lost);
 		for (LinkedInstance peer : this.peers.all()) {
 			if (!peer.absent && !links.containsKey(peer.name) && !left.test(peer.name) && this.lost.size() < MAX_LOST) {
 				this.lost.add(peer.name);
+				this.lastReports.put(peer.name, (peer.claim != null) ? peer.claim.jobs() : JobReport.EMPTY);
 			}
 		}
+	}
+
+	Map<NodeName, JobReport> takeLastReports() {
+		Map<NodeName, JobReport> reports = Map.copyOf(this.lastReports);
+		this.lastReports.clear();
+		return reports;
 	}
 
 	void ticketDropped() {

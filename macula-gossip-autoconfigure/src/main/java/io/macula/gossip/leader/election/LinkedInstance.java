@@ -19,6 +19,21 @@ final class LinkedInstance {
 	/** The jobs that this node has started during the link. */
 	final Set<String> startedJobs = new HashSet<>();
 
+	/** Those of them that it has yet to confirm. */
+	final Set<String> unconfirmedJobs = new HashSet<>();
+
+	/** The jobs that have failed there, and have succeeded here since. */
+	final Set<String> succeededJobs = new HashSet<>();
+
+	/** The names of its tasks with a trigger. */
+	Set<String> tasks = Set.of();
+
+	/** The last of its changes of due times that this node has. */
+	long receivedTimes;
+
+	/** The last of this node's changes of due times that it has. */
+	long confirmedTimes;
+
 	/** Its latest claim. Only {@link LinkedInstances} changes it. */
 	@Nullable Claim claim;
 

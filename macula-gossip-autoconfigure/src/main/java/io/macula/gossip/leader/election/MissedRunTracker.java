@@ -1,6 +1,7 @@
 package io.macula.gossip.leader.election;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.concurrent.atomic.LongAdder;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.leader.gate.DeclaredJob;
 import io.macula.gossip.leader.gate.MissedRuns;
+import io.macula.gossip.leader.gate.TaskName;
 import io.macula.gossip.leader.report.JobReport;
 import io.macula.gossip.leader.report.JobState;
 import io.macula.gossip.support.logging.LogText;
@@ -50,6 +52,8 @@ final class MissedRunTracker {
 	private boolean starting = true;
 
 	private boolean hasLed;
+
+	private Instant grantedAt = Instant.EPOCH;
 
 	private List<Object> situation = List.of();
 
@@ -102,6 +106,12 @@ final class MissedRunTracker {
 		NodeName leader = election.leader(now);
 		this.starting &= (leader == null || leader.equals(election.self())) && !election.lacksCandidates();
 		this.hadLeader |= leader != null && !election.peers().isEmpty();
+		if (election.isLeader(now)) {
+			election.history().takeLastReports().forEach(this::reportInterrupted);
+		}
+		else if (election.followsALeader()) {
+			election.history().takeLastReports();
+		}
 		JobReport report = (leader != null) ? election.jobs().reportOf(leader) : null;
 		List<String> lacking = this.jobs.declared()
 			.keySet()
@@ -126,6 +136,22 @@ final class MissedRunTracker {
 		}
 	}
 
+	private void reportInterrupted(NodeName node, JobReport last) {
+		Map<String, Long> unfinished = new TreeMap<>(last.progress().unfinished());
+		last.running().forEach((job) -> unfinished.putIfAbsent(job, 0L));
+		unfinished.forEach((job, due) -> this.logger
+			.warn("The run of %s%s may be incomplete, because %s was lost during it. It is not repeated.".formatted(
+					LogText.sanitize(job), (due != 0) ? ", due at %s,".formatted(Instant.ofEpochMilli(due)) : "",
+					node)));
+		last.progress().unstarted().forEach((task, count) -> {
+			this.missedRuns.add(Math.max(0, count));
+			this.logger.warn(
+					"%d of the tasks '%s' had not started their run at %s when %s was lost. They do not start late, because they cannot be told apart. A task with its own toString() does."
+						.formatted(count, LogText.sanitize(task),
+								Instant.ofEpochMilli(this.jobs.taskTimes().of(new TaskName(task)).takenUntil()), node));
+		});
+	}
+
 	private void reportLacking(String message, long now) {
 		if (this.current.isEmpty()) {
 			this.logger.info(message);
@@ -140,7 +166,8 @@ final class MissedRunTracker {
 	/**
 	 * This instance has become the leader, and has started no job yet.
 	 */
-	void granted(Election election) {
+	void granted(Election election, long wallTime) {
+		this.grantedAt = Instant.ofEpochMilli(wallTime);
 		this.starting &= !this.hasLed;
 		this.hasLed = true;
 		if (!election.jobs().unknownJobs().isEmpty()) {
@@ -156,7 +183,13 @@ final class MissedRunTracker {
 	 */
 	void missed(MissedRuns runs, boolean certain, long wallTime) {
 		this.missedRuns.add(runs.count());
-		String message = switch (runs.cause()) {
+		// A run that waits for the first election also holds up the scheduler's other
+		// tasks
+		boolean firstElection = this.starting && runs.cause() != MissedRuns.Cause.ABANDONED
+				&& runs.cause() != MissedRuns.Cause.FAILOVER && runs.first().isBefore(this.grantedAt.plusSeconds(1));
+		String message = switch (firstElection ? MissedRuns.Cause.WAITING : runs.cause()) {
+			case WAITING -> describe(runs, true) + ", because the scheduler was waiting for "
+					+ (firstElection ? "the first election." : "the other candidates to respond.");
 			case FAILOVER -> describe(runs, certain)
 					+ ". Only the latest run starts late, within ten minutes: start the others yourself if they are needed.";
 			case BUSY_SCHEDULER -> describe(runs, true)
@@ -164,7 +197,7 @@ final class MissedRunTracker {
 			case ABANDONED -> describe(runs, false)
 					+ ". This instance stopped or lost the lead just before it: start it yourself if it is needed.";
 		};
-		if (isRoutine(runs, wallTime)) {
+		if (firstElection || isRoutine(runs, wallTime)) {
 			this.logger.info(message);
 		}
 		else {
@@ -175,7 +208,7 @@ final class MissedRunTracker {
 	private boolean isRoutine(MissedRuns runs, long wallTime) {
 		if (runs.cause() != MissedRuns.Cause.BUSY_SCHEDULER) {
 			// A frequent job falls into the first election of most starts
-			return this.starting && runs.frequent();
+			return this.starting && runs.frequent() && runs.cause() != MissedRuns.Cause.WAITING;
 		}
 		Long warnedAt = this.warnedOfBusyScheduler.get(runs.job());
 		boolean recent = warnedAt != null && wallTime - warnedAt < BUSY_WARNINGS.toMillis();

@@ -81,6 +81,10 @@ final class PauseCheck {
 		this.steppedAt = now;
 	}
 
+	void slept(long nanos) {
+		this.steppedAt -= nanos;
+	}
+
 	/**
 	 * Return whether there has been a pause whose effect is not known yet.
 	 */

@@ -42,6 +42,20 @@ public interface JobGate {
 	default void end(String job) {
 	}
 
+	/**
+	 * A call of a job has returned or thrown.
+	 */
+	default void completed(String job, boolean success) {
+	}
+
+	/**
+	 * Return whether this instance leads, or is linked with a leader. That one skips the
+	 * jobs which are running here.
+	 */
+	default boolean isKnownToTheLeader() {
+		return leads();
+	}
+
 	default TaskLedger tasks() {
 		return new TaskLedger() {
 
@@ -97,6 +111,13 @@ public interface JobGate {
 	 * Wait for this instance's first election, but only while its node is joining.
 	 */
 	default void awaitFirstElection() {
+	}
+
+	/**
+	 * Return whether {@link #awaitFirstElection()} would wait.
+	 */
+	default boolean awaitsFirstElection() {
+		return false;
 	}
 
 	/**

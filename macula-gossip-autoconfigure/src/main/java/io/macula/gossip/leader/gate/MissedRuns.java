@@ -25,6 +25,9 @@ public record MissedRuns(String job, int count, Instant first, Instant last, boo
 		/** This instance led all the time, but its scheduler did not start the task. */
 		BUSY_SCHEDULER,
 
+		/** An earlier run was waiting for the election or for the other candidates. */
+		WAITING,
+
 		/**
 		 * This instance lost the lead, or the task, after the others took it as started.
 		 */

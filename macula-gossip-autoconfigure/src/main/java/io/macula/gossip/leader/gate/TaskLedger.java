@@ -59,6 +59,12 @@ public interface TaskLedger {
 	}
 
 	/**
+	 * Count a run that has got its thread.
+	 */
+	default void runStarted(TaskName task, long due, boolean late) {
+	}
+
+	/**
 	 * Account for a run that has made no call, if this instance leads.
 	 */
 	default void ranWithoutCall(TaskName task, long due) {

@@ -1,5 +1,6 @@
 package io.macula.gossip.leader.job;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -123,13 +124,16 @@ public final class CallAdmission {
 	 * ends the wait
 	 */
 	public boolean beginInRun(Job job, TaskRun run, boolean mayWait, Supplier<Runnable> hold) {
+		if (mayWait) {
+			run.awaitFirstElection();
+		}
 		if (run.begin(job.name(), mayWait, hold)) {
 			this.startUpCalls.begun(job);
 			return true;
 		}
 		this.skipped.increment();
 		if (run.hasExpired()) {
-			informOnce(job, "its task has run for over 30 s since the lead changed. The call is not repeated.");
+			informOnce(job, "its task has run for over 30 s without a link to the leader. The call is not repeated.");
 		}
 		return false;
 	}
@@ -209,6 +213,24 @@ public final class CallAdmission {
 	private void debug(String message, Job job) {
 		if (this.logger.isDebugEnabled()) {
 			this.logger.debug(message.formatted(job.name()));
+		}
+	}
+
+	/**
+	 * A call has returned or thrown.
+	 */
+	public void completed(Job job, boolean success) {
+		this.gate.get().completed(job.name(), success);
+	}
+
+	/**
+	 * A postponed start-up task has failed. As in Spring Boot, the later ones do not run.
+	 */
+	void startUpFailed(Job job) {
+		List<String> later = this.startUpCalls.dropAll();
+		if (!later.isEmpty()) {
+			this.logger.error("Not running the @LeaderOnly start-up tasks %s, because %s has failed before them"
+				.formatted(later, job.name()));
 		}
 	}
 

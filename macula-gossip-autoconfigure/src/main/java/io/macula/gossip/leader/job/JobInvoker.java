@@ -187,7 +187,7 @@ public final class JobInvoker {
 			Caller subscriber = caller.subscribing();
 			return admit(job, subscriber, begin) ? new ReactiveMethod.Subscription(track(job, subscriber),
 					() -> subscriber.proceed(job, call.invocableClone())) : null;
-		}, this.statistics.of(job)::completed);
+		}, (success) -> completed(job, success));
 	}
 
 	private boolean admit(Job job, Caller caller, Predicate<Caller> begin) {
@@ -213,9 +213,14 @@ public final class JobInvoker {
 			throw ex;
 		}
 		finally {
-			this.statistics.of(job).completed(success);
+			completed(job, success);
 			end.accept(false);
 		}
+	}
+
+	private void completed(Job job, boolean success) {
+		this.statistics.of(job).completed(success);
+		this.jobs.completed(job, success);
 	}
 
 	/**
@@ -278,6 +283,7 @@ public final class JobInvoker {
 		catch (ReflectiveOperationException ex) {
 			Throwable failure = Objects.requireNonNullElse(ex.getCause(), ex);
 			failed(job, failure);
+			this.jobs.startUpFailed(job);
 			return failure;
 		}
 	}

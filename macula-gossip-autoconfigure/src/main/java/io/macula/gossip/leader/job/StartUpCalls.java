@@ -1,6 +1,7 @@
 package io.macula.gossip.leader.job;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -121,6 +122,18 @@ final class StartUpCalls {
 		// An outer advice may have failed or skipped the call
 		if (!needed || !(hasStarted(job) || isPostponed(job) || job.isAsync())) {
 			this.unfinished.remove(job);
+		}
+	}
+
+	/**
+	 * Drop the calls that have not begun, and return the names of their jobs.
+	 */
+	List<String> dropAll() {
+		synchronized (this.postponed) {
+			List<String> names = this.postponed.keySet().stream().map(Job::name).toList();
+			this.unfinished.removeAll(this.postponed.keySet());
+			this.postponed.clear();
+			return names;
 		}
 	}
 

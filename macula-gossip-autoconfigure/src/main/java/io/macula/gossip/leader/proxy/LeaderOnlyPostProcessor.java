@@ -136,7 +136,7 @@ public final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvis
 		ConfigurableListableBeanFactory beans = this.context.getBeanFactory();
 		if (Triggers.isSchedulingEnabled(beans) && !Standalone.isRequested(this.context.getEnvironment())
 				&& hasLeadership() && (this.hasJobs || hasLazyJobs(beans))) {
-			TrackingScheduler.install(beans, calls().jobs().tasks(), SchedulerLocks.lockedTasks(beans));
+			TrackingScheduler.install(beans, calls().jobs().tasks());
 		}
 	}
 

@@ -18,22 +18,23 @@ import org.jspecify.annotations.Nullable;
  * What a candidate reports of its jobs to one other candidate.
  *
  * @param started the jobs and periodic tasks that it has started since the two were
- * linked
+ * linked, until the other has confirmed them
  * @param running the jobs that it still runs although it no longer leads
  * @param inventory its jobs
  * @param holdingCalls whether it holds its calls for silent nodes, because it may be cut
  * off
  * @param dueTimes for each of its tasks with a trigger, the last due time that is
  * accounted for
+ * @param progress which due times those are, and how its work is going
  */
 public record JobReport(Set<String> started, Set<String> running, JobInventory inventory, boolean holdingCalls,
-		Map<String, Long> dueTimes) {
+		Map<String, Long> dueTimes, JobProgress progress) {
 
 	/**
 	 * The report of an instance without jobs.
 	 */
 	public static final JobReport EMPTY = new JobReport(Set.of(), Set.of(), new JobInventory(Set.of(), Set.of()), false,
-			Map.of());
+			Map.of(), JobProgress.NONE);
 
 	/**
 	 * Maximum number of jobs that are read from other nodes.
@@ -47,7 +48,7 @@ public record JobReport(Set<String> started, Set<String> running, JobInventory i
 
 	public Term toTerm() {
 		return TupleTerm.of(toTerm(this.started), toTerm(this.running), this.inventory.toTerm(),
-				Term.of(this.holdingCalls), timesToTerm(this.dueTimes));
+				Term.of(this.holdingCalls), timesToTerm(this.dueTimes), this.progress.toTerm());
 	}
 
 	public static Term toTerm(Set<String> jobs) {
@@ -59,8 +60,10 @@ public record JobReport(Set<String> started, Set<String> running, JobInventory i
 			return null;
 		}
 		JobInventory inventory = JobInventory.read(tuple.get(2));
-		return (inventory != null) ? new JobReport(names(tuple.get(0)), names(tuple.get(1)), inventory,
-				AtomTerm.TRUE.equals(tuple.get(3)), times(tuple.get(4))) : null;
+		return (inventory != null)
+				? new JobReport(names(tuple.get(0)), names(tuple.get(1)), inventory, AtomTerm.TRUE.equals(tuple.get(3)),
+						times(tuple.get(4)), (tuple.size() > 5) ? JobProgress.read(tuple.get(5)) : JobProgress.NONE)
+				: null;
 	}
 
 	static Term timesToTerm(Map<String, Long> times) {

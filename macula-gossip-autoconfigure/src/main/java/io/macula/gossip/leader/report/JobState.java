@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -23,7 +24,16 @@ public final class JobState {
 	 */
 	public static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(20);
 
+	/** Reporting each run of a frequent job would load the network. */
+	private static final long LONG_RUN_MILLIS = 1000;
+
 	private final Map<String, Integer> running = new HashMap<>();
+
+	/** When each job began whose run the others do not know of. */
+	private final Map<String, Long> unreported = new HashMap<>();
+
+	/** The due time of each job whose run they know of, or 0. */
+	private final Map<String, Long> unfinished = new HashMap<>();
 
 	private final Set<String> startedElsewhere = new HashSet<>();
 
@@ -39,6 +49,8 @@ public final class JobState {
 	private final LongSupplier wallClock;
 
 	private boolean holdingCalls;
+
+	private Standing standing = Standing.GOOD;
 
 	public JobState(LongSupplier wallClock) {
 		this.wallClock = wallClock;
@@ -75,11 +87,55 @@ public final class JobState {
 	}
 
 	public void begin(String job) {
-		this.running.merge(job, 1, Integer::sum);
+		if (this.running.merge(job, 1, Integer::sum) == 1) {
+			this.unreported.put(job, this.wallClock.getAsLong());
+		}
 	}
 
-	public void end(String job) {
-		this.running.computeIfPresent(job, (name, calls) -> (calls > 1) ? calls - 1 : null);
+	/**
+	 * Report a run that has begun as unfinished, and return whether that is news.
+	 */
+	public boolean reportRun(String job, long due) {
+		this.unreported.remove(job);
+		return !Objects.equals(this.unfinished.put(job, due), due);
+	}
+
+	/**
+	 * Report the runs that have lasted for a while, and return whether there are any.
+	 */
+	public boolean reportLongRuns() {
+		long now = this.wallClock.getAsLong();
+		return this.unreported.entrySet()
+			.removeIf(
+					(run) -> now - run.getValue() >= LONG_RUN_MILLIS && this.unfinished.put(run.getKey(), 0L) == null);
+	}
+
+	public Map<String, Long> unfinished() {
+		return this.unfinished;
+	}
+
+	/**
+	 * End a call, and return whether the others have to learn of that.
+	 */
+	public boolean end(String job) {
+		if (this.running.computeIfPresent(job, (name, calls) -> (calls > 1) ? calls - 1 : null) != null) {
+			return false;
+		}
+		this.unreported.remove(job);
+		return this.unfinished.remove(job) != null;
+	}
+
+	public Standing standing() {
+		return this.standing;
+	}
+
+	/**
+	 * Set this instance's standing, and return whether that is a change.
+	 */
+	public boolean setStanding(Standing standing) {
+		boolean changed = !standing.equals(this.standing);
+		this.standing = standing;
+		return changed;
 	}
 
 	public Set<String> running() {

@@ -4,8 +4,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 import io.macula.gossip.leader.gate.TaskLedger;
 import io.macula.gossip.leader.gate.TaskName;
@@ -28,6 +31,17 @@ public final class TaskTimes {
 	/** Those that it has cancelled. Nothing is due until it schedules them again. */
 	private final Set<String> cancelled = new HashSet<>();
 
+	/** The tasks by the number of the last change of their time. */
+	private final NavigableMap<Long, Task> changes = new TreeMap<>();
+
+	/** The names that several tasks have. */
+	private final Set<Task> groups = new HashSet<>();
+
+	private long lastChange;
+
+	/** The number of the last change of the list of tasks. */
+	private long declaredAt;
+
 	/** The tasks that the leader lacked in the last step. */
 	private List<Task> lacked = List.of();
 
@@ -35,13 +49,21 @@ public final class TaskTimes {
 	 * Add or remove a task, and return whether the others have to learn of that.
 	 */
 	boolean declare(String name, boolean present, long wallTime) {
-		Task task = this.tasks.computeIfAbsent(name, (absent) -> new Task(this.unscheduled.getOrDefault(name, 0L)));
+		Task task = this.tasks.computeIfAbsent(name, Task::new);
 		task.count += present ? 1 : -1;
+		this.declaredAt = ++this.lastChange;
+		if (task.count > 1) {
+			this.groups.add(task);
+		}
+		else {
+			this.groups.remove(task);
+		}
 		if (this.cancelled.remove(name)) {
 			task.lackedUntil = wallTime;
 		}
 		if (task.count == 0) {
 			this.tasks.remove(name);
+			this.changes.remove(task.changedAt);
 			keep(name, Math.max(task.here, task.elsewhere));
 			if (this.unscheduled.containsKey(name)) {
 				this.cancelled.add(name);
@@ -61,28 +83,50 @@ public final class TaskTimes {
 	 */
 	public Task of(TaskName name) {
 		Task task = this.tasks.get(name.value());
-		return (task != null) ? task : new Task(this.unscheduled.getOrDefault(name.value(), 0L));
+		return (task != null) ? task : new Task(name.value());
 	}
 
 	/**
 	 * Note which tasks the leader lacks, in a step. Their runs are not owed.
-	 * @param leader its report, if it is another instance
+	 * @param leader its tasks, if it is another instance
 	 */
-	public void follow(@Nullable JobReport leader, long wallTime) {
+	public void follow(@Nullable Set<String> leader, long wallTime) {
 		this.lacked.forEach((task) -> task.lackedUntil = wallTime);
-		Map<String, Long> times = (leader != null) ? leader.dueTimes() : null;
-		this.lacked = (times != null) ? this.tasks.entrySet()
+		this.lacked = (leader != null) ? this.tasks.values()
 			.stream()
-			.filter((task) -> !times.containsKey(task.getKey()))
-			.map(Map.Entry::getValue)
+			.filter((task) -> !leader.contains(task.name) && !leader.contains(task.sharedName))
 			.toList() : List.of();
 		this.lacked.forEach((task) -> task.lackedUntil = wallTime);
 	}
 
-	public Map<String, Long> report() {
+	public long lastChange() {
+		return this.lastChange;
+	}
+
+	/**
+	 * Return after which change a report can begin, or 0 if it must list all tasks.
+	 * @param confirmed the last change that its receiver has
+	 */
+	public long baseFor(long confirmed) {
+		return (confirmed >= this.declaredAt && confirmed <= this.lastChange) ? confirmed : 0;
+	}
+
+	public Map<String, Long> report(long base) {
 		Map<String, Long> report = new HashMap<>();
-		this.tasks.forEach((name, task) -> report.put(name, Math.max(task.here, task.elsewhere)));
+		for (Task task : (base > 0) ? this.changes.tailMap(base, false).values() : this.tasks.values()) {
+			long time = Math.max(task.here, task.elsewhere);
+			report.merge(task.name, time, Math::max);
+			if (base == 0) {
+				report.merge(task.sharedName, time, Math::max);
+			}
+		}
 		return report;
+	}
+
+	public Map<String, Long> unstarted() {
+		return this.groups.stream()
+			.filter((task) -> task.isBeingStarted() && task.count > task.runs)
+			.collect(Collectors.toMap((task) -> task.name, (task) -> (long) task.count - task.runs));
 	}
 
 	/**
@@ -92,17 +136,32 @@ public final class TaskTimes {
 		long limit = wallTime + MAX_SKEW_MILLIS;
 		report.dueTimes().forEach((name, time) -> {
 			Task task = this.tasks.get(name);
-			if (time > limit) {
-				return;
-			}
-			if (task == null) {
+			if (task == null && time <= limit) {
 				keep(name, time);
 			}
 			// The others also pass on this instance's own times
-			else if (time > task.here) {
-				task.elsewhere = Math.max(task.elsewhere, time);
+			else if (task != null && time <= limit && time > task.here && time > task.elsewhere) {
+				task.elsewhere = time;
+				task.changed();
 			}
 		});
+		if (report.progress() == JobProgress.NONE) {
+			mergeSharedNames(report.dueTimes(), limit);
+		}
+	}
+
+	/**
+	 * Read for one release: the baseline has one name for a method of several beans. Its
+	 * time stands for all, unless it only passes on that of one.
+	 */
+	private void mergeSharedNames(Map<String, Long> times, long limit) {
+		Map<String, Long> known = report(0);
+		for (Task task : this.tasks.values()) {
+			long time = times.getOrDefault(task.sharedName, 0L);
+			if (time <= limit && time > known.getOrDefault(task.sharedName, 0L)) {
+				task.onTheBaseline = time;
+			}
+		}
 	}
 
 	/**
@@ -110,7 +169,23 @@ public final class TaskTimes {
 	 */
 	public final class Task {
 
+		private final String name;
+
+		private final String sharedName;
+
 		private int count;
+
+		private long changedAt;
+
+		private long onTheBaseline;
+
+		/** The due time of the latest run that has got its thread. */
+		private long runDue;
+
+		private boolean runIsLate;
+
+		/** How many of the tasks have had such a run. */
+		private int runs;
 
 		private long here;
 
@@ -126,15 +201,39 @@ public final class TaskTimes {
 		/** The term in which this instance has last accounted for a run. */
 		private long term = -1;
 
-		private Task(long elsewhere) {
-			this.elsewhere = elsewhere;
+		private Task(String name) {
+			this.name = name;
+			this.sharedName = new TaskName(name).withoutBean();
+			this.elsewhere = TaskTimes.this.unscheduled.getOrDefault(name, 0L);
+		}
+
+		private void changed() {
+			if (this.count > 0) {
+				TaskTimes.this.changes.remove(this.changedAt);
+				this.changedAt = ++TaskTimes.this.lastChange;
+				TaskTimes.this.changes.put(this.changedAt, this);
+			}
+		}
+
+		/**
+		 * Count a run, and return whether the others have to learn of it.
+		 */
+		public boolean runStarted(long due, boolean late) {
+			this.runs = (due == this.runDue && late == this.runIsLate) ? this.runs + 1 : 1;
+			this.runDue = due;
+			this.runIsLate = late;
+			return this.count > 1 && isBeingStarted();
+		}
+
+		private boolean isBeingStarted() {
+			return this.announced != 0 && this.announced == this.runDue;
 		}
 
 		/**
 		 * Return the last due time that another leader has started.
 		 */
 		public long takenUntil() {
-			return this.elsewhere;
+			return Math.max(this.elsewhere, this.onTheBaseline);
 		}
 
 		public long accountedUntil() {
@@ -177,8 +276,11 @@ public final class TaskTimes {
 		 */
 		public boolean accountFor(long due, long term) {
 			boolean news = due > this.here;
-			this.here = Math.max(this.here, due);
-			this.term = news ? term : this.term;
+			if (news) {
+				this.here = due;
+				this.term = term;
+				changed();
+			}
 			return news;
 		}
 

@@ -84,7 +84,7 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 	};
 
 	ElectionRunner(Leadership source, GossipClusterService cluster, ElectionSettings settings,
-			@Nullable String application, LeadershipPublisher publisher) {
+			@Nullable String application, BooleanSupplier healthy, LeadershipPublisher publisher) {
 		this.cluster = cluster;
 		this.settings = settings;
 
@@ -94,7 +94,7 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 				ServiceInternals.of(cluster)::retrying);
 		this.candidate = new Candidate(settings, this.events, LogFactory.getLog(Leadership.class),
 				System::currentTimeMillis);
-		this.loop = new ElectionLoop(settings, new ServiceClusterState(cluster, this::requestStep),
+		this.loop = new ElectionLoop(settings, new ServiceClusterState(cluster, healthy, this::requestStep),
 				Audience.of(application), this.candidate,
 				new LeaderObserver((node) -> call(node, LeaderObserver.QUERY)), System::nanoTime);
 	}

@@ -2,6 +2,7 @@ package io.macula.gossip.leader.runner;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.Internal;
@@ -33,9 +34,9 @@ public final class GossipLeadership
 	private volatile boolean leavesLate;
 
 	public GossipLeadership(GossipClusterService cluster, ElectionSettings settings, @Nullable String application,
-			LeadershipPublisher publisher) {
+			BooleanSupplier healthy, LeadershipPublisher publisher) {
 		this.cluster = cluster;
-		this.runner = new ElectionRunner(this, cluster, settings, application, publisher);
+		this.runner = new ElectionRunner(this, cluster, settings, application, healthy, publisher);
 	}
 
 	private GossipLeadership(GossipClusterService cluster, boolean candidate, LeadershipPublisher publisher) {

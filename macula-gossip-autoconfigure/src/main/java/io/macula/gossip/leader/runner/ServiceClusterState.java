@@ -3,6 +3,7 @@ package io.macula.gossip.leader.runner;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
@@ -16,9 +17,11 @@ import io.macula.gossip.support.ServiceInternals;
  * because an application's own service may fail a query while it is stopped. Thread-safe.
  *
  * @param service the service
+ * @param healthy tells whether no health check has taken the instance out of rotation
  * @param requestStep makes the election decide soon
  */
-record ServiceClusterState(GossipClusterService service, Runnable requestStep) implements ClusterState {
+record ServiceClusterState(GossipClusterService service, BooleanSupplier healthy,
+		Runnable requestStep) implements ClusterState {
 
 	@Override
 	public Inputs read() {
@@ -82,6 +85,11 @@ record ServiceClusterState(GossipClusterService service, Runnable requestStep) i
 	@Override
 	public boolean hasPeers() {
 		return internals().hasPeers();
+	}
+
+	@Override
+	public boolean isHealthy() {
+		return this.healthy.getAsBoolean();
 	}
 
 	@Override

@@ -54,13 +54,27 @@ final class MissedDueTimes {
 		if (start == null) {
 			return null;
 		}
-		report(job, start.accountedBefore(), due.minusMillis(1), start.isSameTerm());
+		report(job, start.accountedBefore(), due.minusMillis(1),
+				start.isSameTerm() ? MissedRuns.Cause.BUSY_SCHEDULER : MissedRuns.Cause.FAILOVER);
 		// With virtual threads, a later time can have its own run
 		Instant until = run.isLate() ? run.startedAt() : this.dueTimes.beforePending(due, run.startedAt());
-		if (report(job, Math.max(start.accountedBefore(), due.toEpochMilli()), until, true)) {
+		if (report(job, Math.max(start.accountedBefore(), due.toEpochMilli()), until,
+				MissedRuns.Cause.BUSY_SCHEDULER)) {
 			ledger.accountFor(this.name, lastDueTime(due, until).toEpochMilli());
 		}
 		return start;
+	}
+
+	/**
+	 * Report the due times that passed while a run was waiting for the others.
+	 */
+	void waited(String job, Instant due, Instant since) {
+		TaskLedger ledger = this.ledger.get();
+		Instant until = this.dueTimes.beforePending(due, this.dueTimes.now());
+		if (report(job, Math.max(since.toEpochMilli(), ledger.accountedUntil(this.name)), until,
+				MissedRuns.Cause.WAITING)) {
+			ledger.accountFor(this.name, lastDueTime(due, until).toEpochMilli());
+		}
 	}
 
 	private Instant lastDueTime(Instant due, Instant until) {
@@ -99,7 +113,7 @@ final class MissedDueTimes {
 	 */
 	void reportUntil(String job, Instant due) {
 		TaskLedger ledger = this.ledger.get();
-		if (!report(job, ledger.accountedUntil(this.name), due, false)) {
+		if (!report(job, ledger.accountedUntil(this.name), due, MissedRuns.Cause.FAILOVER)) {
 			ledger.missed(new MissedRuns(job, 1, due, due, false, MissedRuns.Cause.FAILOVER));
 		}
 		ledger.accountFor(this.name, due.toEpochMilli());
@@ -110,11 +124,11 @@ final class MissedDueTimes {
 	 */
 	void cover(String job, Instant due) {
 		TaskLedger ledger = this.ledger.get();
-		report(job, ledger.accountedUntil(this.name), due.minusMillis(1), false);
+		report(job, ledger.accountedUntil(this.name), due.minusMillis(1), MissedRuns.Cause.FAILOVER);
 		ledger.accountFor(this.name, due.toEpochMilli());
 	}
 
-	private boolean report(String job, long accounted, Instant until, boolean sameTerm) {
+	private boolean report(String job, long accounted, Instant until, MissedRuns.Cause cause) {
 		if (accounted >= until.toEpochMilli()) {
 			return false;
 		}
@@ -124,8 +138,7 @@ final class MissedDueTimes {
 		if (!missed.isEmpty()) {
 			Instant last = missed.get(missed.size() - 1);
 			this.ledger.get()
-				.missed(new MissedRuns(job, missed.size(), missed.get(0), last, this.dueTimes.isFrequent(last),
-						sameTerm ? MissedRuns.Cause.BUSY_SCHEDULER : MissedRuns.Cause.FAILOVER));
+				.missed(new MissedRuns(job, missed.size(), missed.get(0), last, this.dueTimes.isFrequent(last), cause));
 		}
 		return !missed.isEmpty();
 	}

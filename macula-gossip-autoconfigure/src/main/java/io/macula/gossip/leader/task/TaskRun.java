@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
@@ -20,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TaskRun {
 
-	/** How long the decision outlasts a change of the lead. A task may never return. */
+	/**
+	 * How long a skipped run stays skipped on a leader, and an admitted one stays
+	 * admitted without a link to the leader. A task may never return.
+	 */
 	private static final Duration GRACE = Duration.ofSeconds(30);
 
 	/**
@@ -59,9 +63,12 @@ public final class TaskRun {
 	private @Nullable String firstJob;
 
 	/**
-	 * When this instance's role, leader or follower, last matched the decision.
+	 * When the decision was last safe to keep.
 	 */
 	private long agreedAt;
+
+	/** When the first call began to wait for the election or the other candidates. */
+	private final AtomicReference<@Nullable Instant> waitingSince = new AtomicReference<>();
 
 	private volatile boolean called;
 
@@ -139,6 +146,24 @@ public final class TaskRun {
 	}
 
 	/**
+	 * Let the first call wait while the node is joining, so that a start needs no late
+	 * run.
+	 */
+	public void awaitFirstElection() {
+		if (this.state == State.NO_CALL && gate().awaitsFirstElection()) {
+			beginWait();
+			gate().awaitFirstElection();
+		}
+	}
+
+	private void beginWait() {
+		DueTimes dueTimes = this.task.schedule().dueTimes();
+		if (this.waitingSince.compareAndSet(null, (dueTimes != null) ? dueTimes.now() : Instant.EPOCH)) {
+			this.task.waiting(1);
+		}
+	}
+
+	/**
 	 * Do the part of {@link #begin} that does not block: ask the ledger whether this run
 	 * may start.
 	 * @return whether the rest will not wait either
@@ -155,7 +180,11 @@ public final class TaskRun {
 				this.start = this.task.begin(this, job);
 				this.state = State.PROPOSED;
 			}
-			return this.start == null || this.start.isDecided();
+			boolean decided = this.start == null || this.start.isDecided();
+			if (!decided) {
+				beginWait();
+			}
+			return decided;
 		}
 		finally {
 			this.lock.unlock();
@@ -175,6 +204,7 @@ public final class TaskRun {
 			if (this.state == State.PROPOSED) {
 				decide(mayWait, hold);
 			}
+			endWait(job);
 			expireIfOld();
 			if (this.state == State.ADMITTED) {
 				gate().join(job);
@@ -182,10 +212,24 @@ public final class TaskRun {
 			if (this.ended) {
 				release();
 			}
-			return this.state == State.ADMITTED || (this.state == State.EXPIRED && gate().begin(job));
+			if (this.state == State.EXPIRED && gate().begin(job)) {
+				this.task.resumed();
+				return true;
+			}
+			return this.state == State.ADMITTED;
 		}
 		finally {
 			this.lock.unlock();
+		}
+	}
+
+	private void endWait(String job) {
+		Instant since = this.waitingSince.getAndSet(null);
+		if (since != null) {
+			this.task.waiting(-1);
+			if (this.state == State.ADMITTED && this.due != null) {
+				this.task.waited(job, this.due, since);
+			}
 		}
 	}
 
@@ -232,8 +276,7 @@ public final class TaskRun {
 			return;
 		}
 		long now = this.task.tasks().nanoTime();
-		boolean admitted = this.state == State.ADMITTED;
-		if (admitted == gate().leads()) {
+		if ((this.state == State.ADMITTED) ? gate().isKnownToTheLeader() : !gate().leads()) {
 			this.agreedAt = now;
 		}
 		else if (now - this.agreedAt > GRACE.toNanos()) {

@@ -53,6 +53,9 @@ public final class TrackedTask {
 
 	private int running;
 
+	/** The runs whose first call waits. Later ones would all start at once with them. */
+	private int waiting;
+
 	private @Nullable TaskRun lastRun;
 
 	private boolean runningLate;
@@ -93,7 +96,7 @@ public final class TrackedTask {
 
 	/**
 	 * Execute the run that the scheduler has started. As in plain Spring, the task has no
-	 * other run during a late one.
+	 * other run during a late one, or during one that waits.
 	 * @return {@code false} if it is left out for that reason
 	 */
 	public boolean run() {
@@ -101,12 +104,13 @@ public final class TrackedTask {
 		TaskRun run;
 		synchronized (this) {
 			Instant due = (dueTimes != null) ? dueTimes.take() : null;
-			if (this.runningLate || ((due != null) ? !due.isAfter(this.coveredUntil) : hasWaitedForALateRun())) {
+			if (this.runningLate || this.waiting > 0
+					|| ((due != null) ? !due.isAfter(this.coveredUntil) : hasWaitedForALateRun())) {
 				return false;
 			}
 			run = start(due, false);
 		}
-		this.body.accept(run);
+		execute(run);
 		return true;
 	}
 
@@ -138,7 +142,34 @@ public final class TrackedTask {
 			this.skipped = null;
 			late = start(run.due(), true);
 		}
-		this.body.accept(late);
+		execute(late);
+	}
+
+	private void execute(TaskRun run) {
+		Instant due = run.due();
+		if (due != null) {
+			this.tasks.ledger().runStarted(this.name, due.toEpochMilli(), run.isLate());
+		}
+		this.body.accept(run);
+	}
+
+	synchronized void waiting(int change) {
+		this.waiting += change;
+	}
+
+	void waited(String job, Instant due, Instant since) {
+		Objects.requireNonNull(this.missed).waited(job, due, since);
+	}
+
+	/**
+	 * A run that was skipped makes a call after all. A late run would repeat that.
+	 */
+	void resumed() {
+		Skipped run = owed();
+		if (run != null && run.due() != null && this.missed != null) {
+			this.missed.reportUntil(run.job(), run.due());
+		}
+		started();
 	}
 
 	/**

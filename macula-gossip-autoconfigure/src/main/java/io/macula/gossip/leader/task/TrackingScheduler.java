@@ -3,24 +3,28 @@ package io.macula.gossip.leader.task;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.macula.gossip.leader.gate.TaskName;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.config.SingletonBeanRegistry;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.PriorityOrdered;
-import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
-import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.CronTrigger;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -39,25 +43,24 @@ public final class TrackingScheduler implements TaskScheduler {
 
 	private final TrackedTasks tasks;
 
-	private final Predicate<Runnable> exempt;
+	private final ConfigurableListableBeanFactory beans;
 
-	private TrackingScheduler(TaskScheduler target, TrackedTasks tasks, Predicate<Runnable> exempt) {
+	private TrackingScheduler(TaskScheduler target, TrackedTasks tasks, ConfigurableListableBeanFactory beans) {
 		this.target = target;
 		this.tasks = tasks;
-		this.exempt = exempt;
+		this.beans = beans;
 	}
 
 	/**
 	 * Wrap a registrar's scheduler before the application's configurers, which may
 	 * schedule at once, and again after them, because they may replace it. No order comes
 	 * after a configurer that has none, but a registered singleton does.
-	 * @param exempt tests for a task that must reach the scheduler as it is
 	 */
-	public static void install(SingletonBeanRegistry beans, TrackedTasks tasks, Predicate<Runnable> exempt) {
+	public static void install(ConfigurableListableBeanFactory beans, TrackedTasks tasks) {
 		SchedulingConfigurer last = (registrar) -> {
 			TaskScheduler scheduler = registrar.getScheduler();
 			if (scheduler != null && !(scheduler instanceof TrackingScheduler)) {
-				registrar.setTaskScheduler(new TrackingScheduler(scheduler, tasks, exempt));
+				registrar.setTaskScheduler(new TrackingScheduler(scheduler, tasks, beans));
 			}
 		};
 		beans.registerSingleton("gossipFirstSchedulingConfigurer", new First(last));
@@ -71,7 +74,8 @@ public final class TrackingScheduler implements TaskScheduler {
 
 	@Override
 	public @Nullable ScheduledFuture<?> schedule(Runnable body, Trigger trigger) {
-		if (isLeftAlone(body)) {
+		// An application's scheduler can be a decorator around an earlier wrapper
+		if (TaskAdapters.isAdapter(body)) {
 			return this.target.schedule(body, trigger);
 		}
 		// A mocked scheduler has none
@@ -85,7 +89,7 @@ public final class TrackingScheduler implements TaskScheduler {
 	@Override
 	public ScheduledFuture<?> schedule(Runnable body, Instant start) {
 		// Every new leader would repeat all that the application has ever submitted
-		if (body.getClass().getEnclosingClass() != Task.class) {
+		if (!TaskAdapters.isRegistered(body)) {
 			return this.target.schedule(body, start);
 		}
 		return track(body, null, (task) -> this.target.schedule(task, start));
@@ -114,30 +118,50 @@ public final class TrackingScheduler implements TaskScheduler {
 	@SuppressWarnings("NullAway") // Only a mocked scheduler returns null here
 	private ScheduledFuture<?> track(Runnable body, @Nullable Duration period,
 			Function<Runnable, ScheduledFuture<?>> schedule) {
-		if (isLeftAlone(body)) {
+		if (TaskAdapters.isAdapter(body)) {
 			return schedule.apply(body);
 		}
 		return submit(add(body, Objects.toString(period, "once"), new Schedule(null, period)), body, schedule::apply);
 	}
 
-	/**
-	 * An application's scheduler can be a decorator around an earlier wrapper.
-	 */
-	private boolean isLeftAlone(Runnable body) {
-		return body instanceof Adapter || this.exempt.test(body);
-	}
-
 	private TrackedTask add(Runnable body, String when, Schedule schedule) {
 		String description = StringUtils.truncate(LOCAL.matcher(body.toString()).replaceAll(""), MAX_DESCRIPTION);
-		return this.tasks.add(new TaskName(description + " " + when), schedule, (run) -> run.execute(body),
-				(late) -> this.target.schedule(new Adapter(body, late), Instant.EPOCH));
+		TaskName name = new TaskName(description + " " + when);
+		// A late run is submitted by the election's thread, which has none of this one's
+		// state
+		AtomicReference<@Nullable Runnable> lateRun = new AtomicReference<>();
+		Runnable decorated = TaskAdapters.decorate(this.target, body,
+				() -> Objects.requireNonNull(lateRun.get()).run());
+		return this.tasks.add(sharedBean(body).map(name::ofBean).orElse(name), schedule, (run) -> run.execute(body),
+				(late) -> {
+					lateRun.set(late);
+					return this.target.schedule(TaskAdapters.adapt(body, decorated), Instant.EPOCH);
+				});
+	}
+
+	/**
+	 * Return the bean of a scheduled method that several beans have. Its description
+	 * names only the declaring class.
+	 */
+	private Optional<String> sharedBean(Runnable body) {
+		if (!(TaskAdapters.unwrap(body) instanceof ScheduledMethodRunnable method)) {
+			return Optional.empty();
+		}
+		List<String> names = Stream
+			.of(this.beans.getBeanNamesForType(method.getMethod().getDeclaringClass(), true, false))
+			.filter((name) -> !ScopedProxyUtils.isScopedTarget(name))
+			.toList();
+		return (names.size() < 2) ? Optional.empty() : names.stream()
+			.filter((name) -> this.beans.containsSingleton(name) && this.beans.getSingleton(name) == method.getTarget())
+			.findFirst()
+			.or(() -> Optional.of(ClassUtils.getUserClass(method.getTarget()).getName()));
 	}
 
 	private @Nullable ScheduledFuture<?> submit(TrackedTask task, Runnable body,
 			Function<Runnable, @Nullable ScheduledFuture<?>> schedule) {
 		ScheduledFuture<?> future = null;
 		try {
-			future = schedule.apply(new Adapter(body, task::run));
+			future = schedule.apply(TaskAdapters.adapt(body, task::run));
 			return (future != null) ? new TaskFuture(future, task) : null;
 		}
 		finally {
@@ -157,36 +181,6 @@ public final class TrackingScheduler implements TaskScheduler {
 		@Override
 		public int getOrder() {
 			return HIGHEST_PRECEDENCE;
-		}
-
-	}
-
-	/**
-	 * Shows a scheduler what it would see of the task itself.
-	 *
-	 * @param body the task
-	 * @param action runs in its place
-	 */
-	private record Adapter(Runnable body, Runnable action) implements SchedulingAwareRunnable {
-
-		@Override
-		public void run() {
-			this.action.run();
-		}
-
-		@Override
-		public @Nullable String getQualifier() {
-			return (this.body instanceof SchedulingAwareRunnable aware) ? aware.getQualifier() : null;
-		}
-
-		@Override
-		public boolean isLongLived() {
-			return this.body instanceof SchedulingAwareRunnable aware && aware.isLongLived();
-		}
-
-		@Override
-		public String toString() {
-			return this.body.toString();
 		}
 
 	}

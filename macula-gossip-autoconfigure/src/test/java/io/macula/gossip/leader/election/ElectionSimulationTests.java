@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -219,9 +220,25 @@ class ElectionSimulationTests {
 			IntStream.range(0, 3).forEach((i) -> cluster.join(0));
 			cluster.run(SETTLE, NOTHING);
 			SimulatedElection.Node paused = cluster.leaders().get(0);
-			paused.pause(62 + random.nextInt(100));
+			IntConsumer pause = random.nextBoolean() ? paused::pause : paused::sleep;
+			pause.accept(62 + random.nextInt(100));
 			cluster.run(SETTLE.multipliedBy(2),
 					() -> assertThat(cluster.leaders()).doesNotContain(paused).hasSizeLessThan(2));
+			assertThat(cluster.leaders()).hasSize(1);
+		});
+	}
+
+	@Test
+	void clockCorrectionsShouldNotCauseTwoLeaders() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = joined(random, 3, 1);
+			for (int correction = 0; correction < 6; correction++) {
+				any(cluster, random).correctionMillis += random.nextLong(-10_000, 10_000)
+						* (random.nextBoolean() ? 1 : 100);
+				cluster.run(Duration.ofMillis(random.nextInt(4000)),
+						() -> assertThat(cluster.acting()).hasSizeLessThan(2));
+			}
+			cluster.run(SETTLE, NOTHING);
 			assertThat(cluster.leaders()).hasSize(1);
 		});
 	}

@@ -126,8 +126,7 @@ final class JobHistory {
 		for (long time = job.dueAt(from) + job.period(); time <= until; time += job.period()) {
 			long due = time;
 			// Plain Spring also skips the times within a task's own run
-			boolean covered = runs.stream()
-				.anyMatch((run) -> run.due == due || (run.gotThread <= due && due <= run.end));
+			boolean covered = runs.stream().anyMatch((run) -> run.due == due || (run.begin <= due && due <= run.end));
 			long next = runs.stream()
 				.mapToLong((run) -> run.begin)
 				.filter((begin) -> begin >= due)

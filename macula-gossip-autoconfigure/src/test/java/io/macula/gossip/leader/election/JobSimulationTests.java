@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -101,7 +102,7 @@ class JobSimulationTests {
 		long down = this.application.cluster.millis();
 		this.application.run(30_000);
 		assertThat(successor.runs.get(0).begin - down).isBetween(skipped, skipped + 3_000);
-		assertThat(successor.node.log).singleElement().asString().matches("WARN .* runs of export.*missed.*");
+		assertThat(successor.node.log).hasSize(left ? 1 : 2).last().asString().matches("WARN .* runs of export.*missed.*");
 	}
 
 	@Test
@@ -209,6 +210,47 @@ class JobSimulationTests {
 		SimulatedInstance added = start(TASK);
 		added.node.stop();
 		assertThat(added.node.log).isEmpty();
+	}
+
+	@Test
+	void runShouldStayAdmittedWhileItsInstanceIsLinkedWithItsSuccessor() {
+		SimulatedJob export = new SimulatedJob("export", SimulatedJob.Kind.FIXED_DELAY, 1_000, 90_000);
+		SimulatedInstance leader = start(export);
+		SimulatedInstance successor = start(export);
+		leader.node.yield();
+		this.application.run(120_000);
+		assertThat(leader.runs).singleElement().matches((run) -> run.end - run.begin >= export.duration());
+		assertThat(successor.runs.get(0).begin).isGreaterThanOrEqualTo(leader.runs.get(0).end);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "CRON, true", "CRON, false", "FIXED_RATE, true", "FIXED_RATE, false" })
+	void successorShouldWarnOnlyIfTheLeaderWasLostDuringARun(SimulatedJob.Kind kind, boolean during) {
+		SimulatedJob export = new SimulatedJob("export", kind, 20_000, 5_000);
+		SimulatedInstance leader = start(export);
+		SimulatedInstance successor = start(export);
+		SimulatedInstance third = start(export);
+		int runs = leader.runs.size();
+		this.application.runUntil(() -> leader.runs.size() > runs);
+		this.application.run(during ? 3_000 : 6_000);
+		this.application.kill(leader);
+		this.application.run(10_000);
+		assertThat(successor.node.log).hasSize(during ? 1 : 0)
+			.allMatch((line) -> line.matches("WARN .*export.* may be incomplete.*"));
+		assertThat(third.node.log).isEmpty();
+	}
+
+	@Test
+	void messageOfARunShouldNotCarryTheTimesOfAllTasks() {
+		SimulatedJob[] jobs = IntStream.range(0, 100)
+			.mapToObj((i) -> new SimulatedJob("job" + i, SimulatedJob.Kind.CRON, 60_000, 2))
+			.toArray(SimulatedJob[]::new);
+		SimulatedInstance leader = start(jobs);
+		start(jobs);
+		start(jobs);
+		this.application.cluster.largestReport = 0;
+		this.application.runUntil(() -> leader.runs.size() >= jobs.length);
+		assertThat(this.application.cluster.largestReport).isBetween(1, 5);
 	}
 
 	private SimulatedInstance start(SimulatedJob... jobs) {

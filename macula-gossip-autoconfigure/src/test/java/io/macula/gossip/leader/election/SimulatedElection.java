@@ -62,6 +62,9 @@ final class SimulatedElection {
 	 */
 	int calls;
 
+	/** The most due times that a call has carried. */
+	int largestReport;
+
 	/** Whether the nodes are configured with unicast peers. */
 	boolean hasPeers;
 
@@ -235,6 +238,7 @@ final class SimulatedElection {
 	private void step(Node node) {
 		if (node.pausedSteps > 0) {
 			node.pausedSteps--;
+			node.sleptNanos += node.asleep ? STEP.toNanos() : 0;
 			return;
 		}
 		if (node.renamingSteps > 0 && --node.renamingSteps == 0) {
@@ -293,6 +297,7 @@ final class SimulatedElection {
 			.orElse(null);
 		Term response = (to != null && reaches(from, to)) ? to.loop.respond(call.election().self(), call.request())
 				: null;
+		this.largestReport = Math.max(this.largestReport, call.content().claim().jobs().dueTimes().size());
 		if (response != null) {
 			to.stepRequested = true;
 		}
@@ -311,12 +316,24 @@ final class SimulatedElection {
 
 		final List<String> log = new ArrayList<>();
 
+		boolean healthy = true;
+
+		/**
+		 * How far this node's monotonic clock is behind, because its machine has slept.
+		 */
+		private long sleptNanos;
+
+		/** How far its wall clock has been set forward. */
+		long correctionMillis;
+
 		final Log logger = new RecordingLog(this.log);
 
-		final Candidate candidate = new Candidate(settings(), this, this.logger, SimulatedElection.this::millis);
+		final Candidate candidate = new Candidate(settings(), this, this.logger,
+				() -> millis() + this.correctionMillis);
 
 		final ElectionLoop loop = new ElectionLoop(settings(), this, Audience.of("orders"), this.candidate,
-				new LeaderObserver((node) -> new CompletableFuture<>()), () -> SimulatedElection.this.now);
+				new LeaderObserver((node) -> new CompletableFuture<>()),
+				() -> SimulatedElection.this.now - this.sleptNanos);
 
 		final JobGate gate = new ElectionJobGate(this, this.loop, this.loop::isLeader);
 
@@ -343,6 +360,8 @@ final class SimulatedElection {
 		private boolean stepRequested = true;
 
 		private int pausedSteps;
+
+		private boolean asleep;
 
 		private int renamingSteps;
 
@@ -491,6 +510,11 @@ final class SimulatedElection {
 		}
 
 		@Override
+		public boolean isHealthy() {
+			return this.healthy;
+		}
+
+		@Override
 		public boolean hasBeenReady() {
 			return true;
 		}
@@ -548,6 +572,15 @@ final class SimulatedElection {
 
 		void pause(int steps) {
 			this.pausedSteps = steps;
+			this.asleep = false;
+		}
+
+		/**
+		 * Simulate a pause in which the monotonic clock stands still.
+		 */
+		void sleep(int steps) {
+			pause(steps);
+			this.asleep = true;
 		}
 
 		/**

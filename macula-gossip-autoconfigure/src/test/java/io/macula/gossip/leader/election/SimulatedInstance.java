@@ -41,6 +41,9 @@ final class SimulatedInstance {
 
 	final long startedAt;
 
+	/** Whether its recurring jobs throw. */
+	boolean failing;
+
 	private final LongSupplier clock;
 
 	private final SimulatedScheduler scheduler;
@@ -156,12 +159,11 @@ final class SimulatedInstance {
 	private void awaitOthers(SimulatedJob job, TaskRun task, boolean onLeader, long since, Runnable then) {
 		this.announced.remove(task);
 		if (!task.propose(job.name()) && now() - since < MAX_WAIT) {
-			this.announced.put(task, () -> new Run(job, task.due().toEpochMilli(), onLeader).gotThread = since);
+			this.announced.put(task, () -> new Run(job, task.due().toEpochMilli(), onLeader));
 			this.scheduler.occupy(now() + 1, () -> awaitOthers(job, task, onLeader, since, then));
 		}
 		else if (begin(job, task)) {
 			callTwice(task, new Run(job, (task.due() != null) ? task.due().toEpochMilli() : since, onLeader), then);
-			this.runs.get(this.runs.size() - 1).gotThread = since;
 		}
 		else {
 			then.run();
@@ -180,6 +182,7 @@ final class SimulatedInstance {
 			this.scheduler.occupy(begun ? run.begin + run.job.duration() : now(), () -> {
 				run.end = now();
 				if (begun) {
+					this.rules.completed(job, !this.failing);
 					this.rules.end(job);
 				}
 				then.run();
@@ -214,8 +217,6 @@ final class SimulatedInstance {
 		final long due;
 
 		final long begin = now();
-
-		long gotThread = now();
 
 		long end = Long.MAX_VALUE;
 

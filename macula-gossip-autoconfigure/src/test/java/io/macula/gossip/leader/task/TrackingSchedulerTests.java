@@ -46,7 +46,7 @@ class TrackingSchedulerTests {
 	void nameOfATaskShouldHaveNoGeneratedPart(Runnable task, String name) {
 		TrackedTasks tasks = mock(TrackedTasks.class, Answers.RETURNS_MOCKS);
 		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
-		TrackingScheduler.install(beans, tasks, (exempt) -> false);
+		TrackingScheduler.install(beans, tasks);
 		ScheduledTaskRegistrar registrar = new ScheduledTaskRegistrar();
 		registrar.setTaskScheduler(mock(TaskScheduler.class));
 		beans.getBeanProvider(SchedulingConfigurer.class).forEach((each) -> each.configureTasks(registrar));
