@@ -4,7 +4,6 @@ import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -13,7 +12,10 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
+import org.springframework.cache.Cache;
 import org.springframework.core.PriorityOrdered;
+import org.springframework.core.ReactiveAdapter;
+import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.reactive.GenericReactiveTransaction;
@@ -67,16 +69,21 @@ public final class ReactiveTransactions {
 	}
 
 	/**
-	 * Make each subscription to a method's result report the resources of its
-	 * transactions.
+	 * Let each subscription to a method's result look for a cached value first.
+	 * @param cached takes the resources of the subscriber's transactions. Spring caches
+	 * several values as a list.
 	 * @return a result of the same type
 	 */
-	public static Object reportResources(Object result, Consumer<Collection<Object>> subscribed) {
-		return ReactiveMethod.Publishers.convert(Flux.deferContextual((context) -> {
-			subscribed.accept(context.hasKey(TransactionContext.class)
-					? context.get(TransactionContext.class).getResources().values() : List.of());
-			return ReactiveMethod.Publishers.toFlux(result);
-		}), result.getClass());
+	public static Object unlessCached(Object result,
+			Function<Collection<Object>, Optional<Cache.ValueWrapper>> cached) {
+		ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.getClass());
+		boolean several = adapter != null && adapter.isMultiValue();
+		return ReactiveMethod.Publishers.convert(Flux.deferContextual((context) -> cached
+			.apply(context.hasKey(TransactionContext.class)
+					? context.get(TransactionContext.class).getResources().values() : List.of())
+			.map((entry) -> (several && entry.get() instanceof List<?> values) ? Flux.<Object>fromIterable(values)
+					: Mono.<Object>justOrEmpty(entry.get()).flux())
+			.orElseGet(() -> ReactiveMethod.Publishers.toFlux(result))), result.getClass());
 	}
 
 	/**

@@ -50,7 +50,9 @@ final class OpenEntityManagers implements ServletRequestListener {
 			return null;
 		}
 		try {
-			return (ValueOrigin) request.getAttribute(this.attribute, RequestAttributes.SCOPE_REQUEST);
+			// An asynchronous controller continues on another thread
+			return (request.getAttribute(this.attribute, RequestAttributes.SCOPE_REQUEST) instanceof ValueOrigin start)
+					? new ValueOrigin(start.position(), Thread.currentThread().getId(), null, start.kept()) : null;
 		}
 		catch (IllegalStateException ex) {
 			// The application has passed the request to a task that outlives it

@@ -64,8 +64,10 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor implements
 		CachedMethods.CachedMethod method = describe(Objects.requireNonNull(invocation.getThis()),
 				invocation.getMethod());
 		BroadcastCaches caches = method.reactiveRead() ? this.caches.get().orElse(null) : null;
-		return (caches != null) ? caches.log().transactions().reactive().call(() -> dispatch(invocation, method))
-				: dispatch(invocation, method);
+		return (caches != null) ? caches.log()
+			.transactions()
+			.reactive()
+			.call(() -> dispatch(invocation, method), !method.reactiveWrite()) : dispatch(invocation, method);
 	}
 
 	private @Nullable Object dispatch(MethodInvocation invocation, CachedMethods.CachedMethod method) throws Throwable {

@@ -42,7 +42,7 @@ record Fields(List<Field> all, String names, @Nullable Field loaded) {
 			}
 			Field loaded = isOfTheJdk(base) ? null : ReflectionUtils.findField(base, "initialized");
 			boolean whole = (loaded != null) ? loaded.trySetAccessible()
-					: (base == Object.class || base == Record.class) && !type.isArray()
+					: (base == Object.class || base == Record.class) && type != base && !type.isArray()
 							&& all.stream().noneMatch(Fields::isOfAProxy);
 			return (whole && all.stream().allMatch(Field::trySetAccessible))
 					? Optional

@@ -4,10 +4,13 @@ import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -29,6 +32,8 @@ record JdkCollection(Iterable<?> elements, boolean ordered) {
 
 	private static final Pattern VIEW = Pattern.compile("java\\.util\\.Collections\\$Unmodifiable\\w+");
 
+	private static final Set<String> SUBSTITUTES = Set.of("java.util.CollSer", "java.util.EnumSet$SerializationProxy");
+
 	private static final ClassValue<Optional<Pattern>> KINDS = new ClassValue<>() {
 
 		@Override
@@ -45,7 +50,7 @@ record JdkCollection(Iterable<?> elements, boolean ordered) {
 		if (kind == VIEW) {
 			Object target = ViewTarget.of(value);
 			// The JDK serializes a substitute for its immutable and enum collections
-			if (target == null || !target.getClass().getName().matches("java\\.util\\.(CollSer|EnumSet\\$.*)")) {
+			if (target == null || !SUBSTITUTES.contains(target.getClass().getName())) {
 				return (target != null) ? new JdkCollection(List.of(target), true) : null;
 			}
 		}
@@ -57,6 +62,15 @@ record JdkCollection(Iterable<?> elements, boolean ordered) {
 				.iterator(), ordered);
 		}
 		return (kind != null && value instanceof Collection<?> elements) ? new JdkCollection(elements, ordered) : null;
+	}
+
+	/**
+	 * Name the comparator of a sorted collection, which decides what a look-up finds.
+	 */
+	static String orderOf(Object collection) {
+		Comparator<?> comparator = (collection instanceof TreeMap<?, ?> map) ? map.comparator()
+				: (collection instanceof TreeSet<?> set) ? set.comparator() : null;
+		return (comparator != null) ? comparator.getClass().getName() : "";
 	}
 
 	/**

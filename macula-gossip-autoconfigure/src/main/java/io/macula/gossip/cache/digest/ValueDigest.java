@@ -5,15 +5,17 @@ import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
-import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalAmount;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.Currency;
 import java.util.Date;
 import java.util.List;
@@ -63,15 +65,23 @@ public final class ValueDigest {
 			if (!digest.add(value)) {
 				return null;
 			}
-			// A charset would replace unpaired surrogates
-			ByteBuffer bytes = ByteBuffer.allocate(Character.BYTES * digest.description.length());
-			bytes.asCharBuffer().put(digest.description.toString());
-			return Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-256").digest(bytes.array()));
+			return hash(digest.description);
 		}
 		catch (IOException | NoSuchAlgorithmException | RuntimeException | LinkageError ex) {
 			// Another thread is changing a collection, or a field's class is absent
 			return null;
 		}
+	}
+
+	/**
+	 * Unlike {@code getBytes}, an encoder does not replace an unpaired surrogate, but
+	 * fails.
+	 */
+	private static String hash(StringBuilder description) throws IOException, NoSuchAlgorithmException {
+		MessageDigest digest = MessageDigest.getInstance("SHA-256");
+		digest
+			.update(StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(description.toString().toCharArray())));
+		return Base64.getEncoder().encodeToString(digest.digest());
 	}
 
 	/**
@@ -83,7 +93,9 @@ public final class ValueDigest {
 		}
 		String text = textOf(value);
 		if (text != null) {
-			return add(value.getClass().getName(), text);
+			return add(
+					SCALARS.contains(value.getClass()) ? value.getClass().getSimpleName() : value.getClass().getName(),
+					text);
 		}
 		for (int depth = 0; depth < this.ancestors.size(); depth++) {
 			if (this.ancestors.get(depth) == value) {
@@ -112,6 +124,10 @@ public final class ValueDigest {
 			// Only the text of a Timestamp has its nanoseconds
 			return date.getTime() + (type.getName().equals("java.sql.Timestamp") ? " " + date.toInstant() : "");
 		}
+		if (value instanceof Instant instant) {
+			// Much faster than its text
+			return instant.getEpochSecond() + " " + instant.getNano();
+		}
 		if (value instanceof byte[] bytes && bytes.length < MAX_CHARS) {
 			return new String(bytes, StandardCharsets.ISO_8859_1);
 		}
@@ -134,7 +150,8 @@ public final class ValueDigest {
 			return add("optional", "") && add(optional.orElse(null));
 		}
 		JdkCollection collection = JdkCollection.of(value);
-		return collection != null && add(type.getName(), "") && addAll(collection.elements(), collection.ordered());
+		return collection != null && add(type.getName(), JdkCollection.orderOf(value))
+				&& addAll(collection.elements(), collection.ordered());
 	}
 
 	/**
@@ -155,7 +172,8 @@ public final class ValueDigest {
 		}
 		if (!ordered) {
 			this.description.setLength(first);
-			unordered.stream().sorted().forEach(this.description::append);
+			Collections.sort(unordered);
+			unordered.forEach(this.description::append);
 		}
 		return true;
 	}

@@ -47,6 +47,7 @@ final class DirectCache extends GuardedCache {
 			change(key, value, annotated);
 		}
 		else if (!this.evictions.canReload(store())) {
+			store().noteOnlyCopy(key);
 			store().put(key, value);
 		}
 		else if (miss != null) {
@@ -79,7 +80,11 @@ final class DirectCache extends GuardedCache {
 	@Override
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
 		Misses.Match miss = this.misses.take(key);
-		return putIfAbsent(key, value, (this.evictions.canReload(store()) && miss != null) ? miss.origin() : null);
+		if (!this.evictions.canReload(store())) {
+			store().noteOnlyCopy(key);
+			return putIfAbsent(key, value, null);
+		}
+		return putIfAbsent(key, value, (miss != null) ? miss.origin() : null);
 	}
 
 	@Override

@@ -53,14 +53,7 @@ final class DirectEvictions {
 	 */
 	boolean canReload(GuardedStore store) {
 		BroadcastCaches caches = this.caches;
-		if (caches == null) {
-			return false;
-		}
-		boolean reloads = store.readByAnnotation().get() || caches.local().canReload(store.cache().getName());
-		if (!reloads && !store.memory().hasLoader()) {
-			store.lastOnlyCopy().accumulateAndGet(store.log().position(), Math::max);
-		}
-		return reloads;
+		return caches != null && (store.readByAnnotation().get() || caches.local().canReload(store.cache().getName()));
 	}
 
 	boolean isStarting() {

@@ -58,16 +58,14 @@ public final class EvictionSender {
 		afterCompletion(cache, reactive, (committed) -> {
 			send(item);
 			if (reactive != null || Transactions.isCompleted()) {
-				stores.stream()
-					.filter((store) -> store.lastOnlyCopy().get() < position)
-					.forEach((store) -> drop(store, key, committed ? position : Long.MAX_VALUE));
+				stores.forEach((store) -> drop(store, key, position));
 			}
 		});
 	}
 
 	/**
 	 * Send the eviction of an entry that has a new value here. After a transaction that
-	 * entry is dropped if it may hold the old row instead.
+	 * entry is dropped if it may hold the old row instead, or one that was rolled back.
 	 * @param puts the put in each covered store
 	 */
 	public void replaced(String cache, Object key, List<Replacement> puts, @Nullable ReactiveEvictions reactive) {
@@ -92,7 +90,7 @@ public final class EvictionSender {
 			send((digest != null) ? new Item(item.name(), item.payload(), Map.of(DIGEST, digest)) : item);
 			if (reactive != null || Transactions.isCompleted()) {
 				puts.stream()
-					.filter((put) -> !put.commit(digest))
+					.filter((put) -> !put.commit(digest) || !(committed || reactive != null))
 					.forEach((put) -> drop(put.store(), put.key(), Long.MAX_VALUE));
 			}
 		});

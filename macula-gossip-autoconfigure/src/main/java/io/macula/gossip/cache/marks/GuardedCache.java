@@ -104,16 +104,12 @@ public abstract class GuardedCache implements Cache {
 			boolean plain = this.cache instanceof AbstractValueAdaptingCache adapter && !adapter.isAllowNullValues();
 			return CompletableFuture.completedFuture(plain ? kept.get() : kept);
 		}
-		CompletableFuture<Optional<ValueOrigin>> subscriber = ReactiveStarts.ofSubscriber();
-		if (subscriber == null) {
-			return value;
-		}
-		ValueOrigin origin = ValueOrigin.at(began).and(transactions().ofThisThread());
-		subscriber.thenAccept((start) -> missed(key, origin.and(start.orElse(null))));
-		// Only the subscriber can show whether the value is its own
-		return (value == null && KeptValues.exist()
-				&& transactions().reactive().anyMatch((start) -> this.store.kept(key, start) != null))
-						? subscriber.thenApply((start) -> this.store.kept(key, start.orElse(null))) : value;
+		ValueOrigin origin = ValueOrigin.at(began).and(transactions().ofTransaction());
+		ReactiveStarts.missed((transaction) -> {
+			missed(key, origin.and(transaction));
+			return this.store.kept(key, transaction);
+		});
+		return value;
 	}
 
 	private long begin() {

@@ -1,11 +1,11 @@
 package io.macula.gossip.cache.marks;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -27,6 +27,8 @@ import org.springframework.cache.Cache;
  * value's {@link ValueOrigin origin}. {@link GuardedCache} has the reads. Thread-safe.
  */
 public final class GuardedStore {
+
+	private static final int MAX_ONLY_COPIES = 10_000;
 
 	private final Cache cache;
 
@@ -94,10 +96,18 @@ public final class GuardedStore {
 	}
 
 	/**
-	 * Return the position of the last put of a value that this store cannot reload.
+	 * Note the put of a value that this store cannot reload, so that the repetition of an
+	 * earlier eviction spares it.
 	 */
-	public AtomicLong lastOnlyCopy() {
-		return this.state.lastOnlyCopy();
+	public void noteOnlyCopy(Object key) {
+		Map<Object, Long> puts = this.state.onlyCopies();
+		synchronized (puts) {
+			puts.remove(key);
+			puts.put(key, this.log.position());
+			if (puts.size() > MAX_ONLY_COPIES) {
+				puts.remove(puts.keySet().iterator().next());
+			}
+		}
 	}
 
 	/**
@@ -144,7 +154,7 @@ public final class GuardedStore {
 
 	void keep(Object key, @Nullable Object value, ValueOrigin origin) {
 		if (origin.kept() != null) {
-			origin.kept().put(this.marks, key, value, origin.position());
+			origin.kept().put(this.marks, key, value, origin.position(), this.memory.timeToLive());
 		}
 	}
 
@@ -258,14 +268,16 @@ public final class GuardedStore {
 	/**
 	 * Mark a change and drop the entry from memory, without waiting for its load.
 	 * @param key the key, or {@code null} for all
-	 * @param position an entry stays if this thread's transaction has put it after this
-	 * position, because the commit of that put checks it
+	 * @param position an entry stays if it was put after this position, either as the
+	 * only copy or by this thread's transaction, whose end checks it
 	 * @return {@code false} if the store cannot be cleared without waiting
 	 */
 	public boolean drop(@Nullable Object key, long position) {
 		mark(key);
 		Reloads reloads = this.state.reloads();
-		if (this.memory.hasWriter() || (key == null && this.fills.isEmpty() && reloads.isEmpty())) {
+		Map<Object, Long> onlyCopies = this.state.onlyCopies();
+		if (this.memory.hasWriter()
+				|| (key == null && this.fills.isEmpty() && reloads.isEmpty() && onlyCopies.isEmpty())) {
 			clear();
 			return true;
 		}
@@ -273,7 +285,10 @@ public final class GuardedStore {
 		if (stored == null) {
 			return false;
 		}
-		stored.filter((each) -> !reloads.isPutByThisThread(each, position)).toList().forEach(this::removeUnlessFilling);
+		stored.filter(
+				(each) -> !reloads.isPutByThisThread(each, position) && onlyCopies.getOrDefault(each, -1L) < position)
+			.toList()
+			.forEach(this::removeUnlessFilling);
 		return true;
 	}
 

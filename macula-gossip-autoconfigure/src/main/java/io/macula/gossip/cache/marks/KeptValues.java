@@ -1,5 +1,6 @@
 package io.macula.gossip.cache.marks;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,21 +35,22 @@ public final class KeptValues {
 	}
 
 	/**
-	 * Keep a value until its key changes again.
+	 * Keep a value until its key changes again, or the store would let it expire.
 	 * @param position when its load began
 	 */
-	synchronized void put(Marks store, Object key, @Nullable Object value, long position) {
+	synchronized void put(Marks store, Object key, @Nullable Object value, long position, Duration timeToLive) {
 		List<Object> entry = List.of(store, key);
 		if (!this.closed && (this.values.size() < MAX_VALUES || this.values.containsKey(entry))) {
 			holders.addAndGet(this.values.isEmpty() ? 1 : 0);
-			this.values.put(entry, new Kept(new SimpleValueWrapper(value), position));
+			this.values.put(entry,
+					new Kept(new SimpleValueWrapper(value), position, System.nanoTime() + timeToLive.toNanos()));
 		}
 	}
 
 	synchronized @Nullable ValueWrapper get(Marks store, Object key) {
 		Kept kept = this.values.get(List.of(store, key));
-		return (kept != null && !store.outdates(key, ValueOrigin.at(kept.position()), Mark.NO_VALUE)) ? kept.value()
-				: null;
+		return (kept != null && kept.expiresAt() - System.nanoTime() > 0
+				&& !store.outdates(key, ValueOrigin.at(kept.position()), Mark.NO_VALUE)) ? kept.value() : null;
 	}
 
 	public synchronized void close() {
@@ -57,7 +59,7 @@ public final class KeptValues {
 		this.closed = true;
 	}
 
-	private record Kept(ValueWrapper value, long position) {
+	private record Kept(ValueWrapper value, long position, long expiresAt) {
 	}
 
 }

@@ -1,12 +1,14 @@
 package io.macula.gossip.cache.marks;
 
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.WeakHashMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.macula.gossip.cache.key.Mark;
@@ -14,6 +16,7 @@ import io.macula.gossip.reactive.ReactiveMethod;
 import io.macula.gossip.reactive.ReactiveTransactions;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.cache.Cache.ValueWrapper;
 import org.springframework.transaction.TransactionExecution;
 
 /**
@@ -23,7 +26,7 @@ import org.springframework.transaction.TransactionExecution;
  */
 public final class ReactiveStarts {
 
-	private static final ThreadLocal<@Nullable CompletableFuture<Optional<ValueOrigin>>> subscriber = new ThreadLocal<>();
+	private static final ThreadLocal<@Nullable List<Miss>> misses = new ThreadLocal<>();
 
 	private final Map<Object, ValueOrigin> byResource = Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -41,47 +44,68 @@ public final class ReactiveStarts {
 	}
 
 	/**
-	 * Call a cached reactive method. If it misses, its result reports the subscriber's
-	 * transaction.
+	 * Call a cached reactive method. If it misses, each subscription to its result looks
+	 * for its transaction.
+	 * @param onlyReads whether a value that the transaction has kept may replace the
+	 * result
 	 */
-	public @Nullable Object call(ReactiveMethod.Call method) throws Throwable {
+	public @Nullable Object call(ReactiveMethod.Call method, boolean onlyReads) throws Throwable {
 		if (this.byResource.isEmpty()) {
 			// A later transaction is younger than the miss
 			return method.make();
 		}
-		CompletableFuture<Optional<ValueOrigin>> start = new CompletableFuture<>();
-		subscriber.set(start);
+		List<Miss> missed = new ArrayList<>(1);
+		misses.set(missed);
 		try {
 			Object result = method.make();
-			return (result == null || start.getNumberOfDependents() == 0) ? result
-					: ReactiveTransactions.reportResources(result,
-							(resources) -> start.complete(resources.stream()
-								.flatMap((resource) -> Stream.ofNullable(this.byResource.get(resource)))
-								.min(Comparator.comparingLong(ValueOrigin::position))));
+			return (result == null || missed.isEmpty()) ? result : ReactiveTransactions.unlessCached(result,
+					(resources) -> subscribed(missed, resources).filter((kept) -> onlyReads));
 		}
 		finally {
 			endOfReads();
 		}
 	}
 
+	private Optional<ValueWrapper> subscribed(List<Miss> missed, Collection<Object> resources) {
+		return resources.stream()
+			.flatMap((resource) -> Stream.ofNullable(this.byResource.get(resource)))
+			.min(Comparator.comparingLong(ValueOrigin::position))
+			.flatMap((start) -> missed.stream()
+				.map((miss) -> miss.loadedIn(start))
+				.toList()
+				.stream()
+				.filter(Objects::nonNull)
+				.findFirst());
+	}
+
 	/**
 	 * The method's own code is about to run.
 	 */
 	public static void endOfReads() {
-		subscriber.remove();
+		misses.remove();
 	}
 
 	/**
-	 * Return the start of the transaction that will subscribe to this thread's call.
+	 * Note a miss, if this thread is calling a reactive method.
 	 */
-	static @Nullable CompletableFuture<Optional<ValueOrigin>> ofSubscriber() {
-		return subscriber.get();
+	static void missed(Miss miss) {
+		List<Miss> missed = misses.get();
+		if (missed != null) {
+			missed.add(miss);
+		}
 	}
 
-	boolean anyMatch(Predicate<ValueOrigin> condition) {
-		synchronized (this.byResource) {
-			return this.byResource.values().stream().anyMatch(condition);
-		}
+	/**
+	 * A read that has found no entry.
+	 */
+	interface Miss {
+
+		/**
+		 * Take the start of the transaction that loads the value.
+		 * @return the value, if that transaction has kept it
+		 */
+		@Nullable ValueWrapper loadedIn(ValueOrigin transaction);
+
 	}
 
 }

@@ -1,9 +1,10 @@
 package io.macula.gossip.cache.marks;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * What all {@link GuardedStore} objects of one store share. It does not keep the store
@@ -17,14 +18,14 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param reloads the loads of keys whose put has not been committed
  * @param clears the clears of a store that has a writer
  * @param readByAnnotation whether a {@code @Cacheable} method has used it
- * @param lastOnlyCopy the position of the last put of a value that it cannot reload
+ * @param onlyCopies the position of each recent put of a value that it cannot reload
  */
 record StoreState(Marks marks, Fills fills, Map<Object, Object> futures, CleanedKeys cleaned, Reloads reloads,
-		WriteThroughClears clears, AtomicBoolean readByAnnotation, AtomicLong lastOnlyCopy) {
+		WriteThroughClears clears, AtomicBoolean readByAnnotation, Map<Object, Long> onlyCopies) {
 
 	StoreState(Marks marks) {
 		this(marks, new Fills(marks), new ConcurrentHashMap<>(), new CleanedKeys(), new Reloads(),
-				new WriteThroughClears(), new AtomicBoolean(), new AtomicLong(-1));
+				new WriteThroughClears(), new AtomicBoolean(), Collections.synchronizedMap(new LinkedHashMap<>()));
 	}
 
 }

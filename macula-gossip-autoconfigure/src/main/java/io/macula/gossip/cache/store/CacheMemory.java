@@ -1,6 +1,10 @@
 package io.macula.gossip.cache.store;
 
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +18,10 @@ import org.springframework.cache.support.SimpleValueWrapper;
  * store whose Spring adapter does none of that; the subclasses are for the others.
  */
 public class CacheMemory {
+
+	private static final Duration NO_EXPIRY = Duration.ofDays(365);
+
+	private static final Duration UNKNOWN_EXPIRY = Duration.ofSeconds(5);
 
 	private final Cache cache;
 
@@ -63,6 +71,21 @@ public class CacheMemory {
 		Object value = ((com.github.benmanes.caffeine.cache.Cache<Object, Object>) store).policy()
 			.getIfPresentQuietly(key);
 		return (value != null) ? new SimpleValueWrapper((value != NullValue.INSTANCE) ? value : null) : null;
+	}
+
+	/**
+	 * Return how long an entry may be used. That is short for a store that does not say.
+	 */
+	public final Duration timeToLive() {
+		Object store = this.cache.getNativeCache();
+		if (!CacheStore.isCaffeine(store)) {
+			return (store instanceof ConcurrentHashMap) ? NO_EXPIRY : UNKNOWN_EXPIRY;
+		}
+		var policy = ((com.github.benmanes.caffeine.cache.Cache<?, ?>) store).policy();
+		if (policy.expireAfterWrite().isPresent()) {
+			return Collections.min(List.of(policy.expireAfterWrite().get().getExpiresAfter(), NO_EXPIRY));
+		}
+		return policy.expireVariably().isPresent() ? UNKNOWN_EXPIRY : NO_EXPIRY;
 	}
 
 	private boolean hasStandardAdapter() {

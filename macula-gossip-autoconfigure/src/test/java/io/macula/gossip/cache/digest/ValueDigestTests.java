@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -35,14 +36,15 @@ class ValueDigestTests {
 		loop.next = new Node(loop);
 		Node tail = new Node(new Node(null));
 		tail.next.next = tail.next;
-		return Arrays.asList(null, "", "null", "1", 1, 1L, "\ud800", "\ud801", new BigDecimal("1.0"),
-				new BigDecimal("1.00"), 0.0, -0.0, new Date(1), new Date(2),
-				Timestamp.from(Instant.ofEpochSecond(0, 1)), Timestamp.from(Instant.ofEpochSecond(0, 2)),
-				LocalDate.EPOCH, DayOfWeek.MONDAY, DayOfWeek.FRIDAY, new byte[] { -1 }, new byte[] { -2 },
-				new int[] { 1 }, new int[] { 2 }, Optional.empty(), Optional.of(1), List.of("a", "b"),
-				List.of("b", "a"), List.of("ab", ""), List.of(List.of("a"), "b"), List.of(List.of("a", "b")),
-				Map.of("a", 1, "b", 2), Map.of("a", 2, "b", 1), new LinkedHashSet<>(List.of(1, 2)),
-				new LinkedHashSet<>(List.of(2, 1)), Collections.unmodifiableSet(new TreeSet<>(Set.of(1))),
+		return Arrays.asList(null, "", "null", "1", 1, 1L, "?", new TreeMap<>(),
+				new TreeMap<>(String.CASE_INSENSITIVE_ORDER), new BigDecimal("1.0"), new BigDecimal("1.00"), 0.0, -0.0,
+				new Date(1), new Date(2), Timestamp.from(Instant.ofEpochSecond(0, 1)),
+				Timestamp.from(Instant.ofEpochSecond(0, 2)), LocalDate.EPOCH, DayOfWeek.MONDAY, DayOfWeek.FRIDAY,
+				new byte[] { -1 }, new byte[] { -2 }, new int[] { 1 }, new int[] { 2 }, Optional.empty(),
+				Optional.of(1), List.of("a", "b"), List.of("b", "a"), List.of("ab", ""), List.of(List.of("a"), "b"),
+				List.of(List.of("a", "b")), Map.of("a", 1, "b", 2), Map.of("a", 2, "b", 1),
+				new LinkedHashSet<>(List.of(1, 2)), new LinkedHashSet<>(List.of(2, 1)),
+				Collections.unmodifiableSet(new TreeSet<>(Set.of(1))),
 				Collections.unmodifiableSet(new TreeSet<>(Set.of(2))),
 				Collections.unmodifiableList(Arrays.asList(1, 2)), Collections.unmodifiableList(Arrays.asList(2, 1)),
 				Collections.unmodifiableCollection(List.of(1, 2)), Collections.unmodifiableCollection(List.of(2, 1)),
@@ -79,7 +81,7 @@ class ValueDigestTests {
 			.orElseThrow();
 		assertThat(Stream
 			.of(deep, shared, "x".repeat(100_001), new byte[10_000_000], new long[10_000_000],
-					BigInteger.ONE.shiftLeft(100_000_000), new StringBuilder(), String.class,
+					BigInteger.ONE.shiftLeft(100_000_000), new StringBuilder(), "\ud800", new Object(), String.class,
 					new IllegalStateException(), new AtomicInteger())
 			.map(ValueDigest::of)).containsOnlyNulls();
 	}

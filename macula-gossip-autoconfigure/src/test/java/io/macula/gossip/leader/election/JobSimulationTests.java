@@ -102,7 +102,10 @@ class JobSimulationTests {
 		long down = this.application.cluster.millis();
 		this.application.run(30_000);
 		assertThat(successor.runs.get(0).begin - down).isBetween(skipped, skipped + 3_000);
-		assertThat(successor.node.log).hasSize(left ? 1 : 2).last().asString().matches("WARN .* runs of export.*missed.*");
+		assertThat(successor.node.log).hasSize(left ? 1 : 2)
+			.last()
+			.asString()
+			.matches("WARN .* runs of export.*missed.*");
 	}
 
 	@Test

@@ -33,6 +33,11 @@ import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ApplicationContext;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetails;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -181,6 +186,38 @@ class DirectPutContractTests {
 			}
 		});
 		assertThat(cache.get(key, String.class)).isEqualTo(cached);
+	}
+
+	@Test
+	void putThatASavepointRollsBackShouldBeDropped() {
+		Cache cache = this.sender.cache(CAFFEINE);
+		TransactionTemplate nested = new TransactionTemplate(
+				this.sender.context.getBean(PlatformTransactionManager.class),
+				new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_NESTED));
+		this.sender.inTransaction(Isolation.DEFAULT, () -> {
+			cache.evict("undone");
+			return nested.execute((status) -> {
+				cache.put("undone", "new");
+				status.setRollbackOnly();
+				return null;
+			});
+		});
+		assertThat(cache.get("undone")).isNull();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void endOfATransactionShouldDropALoadedEntryButNoOnlyCopy(boolean clears) {
+		Cache codes = this.sender.cache("codes");
+		TestTransactions.commit(() -> {
+			List.of("loaded", "put").forEach(clears ? (key) -> codes.clear() : codes::evict);
+			onNewThread(() -> {
+				codes.get("loaded", () -> "old row");
+				codes.put("put", "code");
+			});
+		});
+		assertThat(codes.get("loaded")).isNull();
+		assertThat(codes.get("put", String.class)).isEqualTo("code");
 	}
 
 	@ParameterizedTest

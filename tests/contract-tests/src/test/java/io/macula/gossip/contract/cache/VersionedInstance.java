@@ -19,6 +19,7 @@ import org.awaitility.Awaitility;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -66,6 +67,11 @@ final class VersionedInstance {
 			for (String name : List.of("markers", "totals", "codes")) {
 				beans.registerBean(name, CacheManager.class, () -> new ConcurrentMapCacheManager(name));
 			}
+			beans.registerBean("expiring", CacheManager.class, () -> {
+				CaffeineCacheManager manager = new CaffeineCacheManager("expiring");
+				manager.setCacheSpecification("expireAfterWrite=1s");
+				return manager;
+			});
 			for (Subject subject : SUBJECTS) {
 				String name = subject.toString();
 				beans.registerBean(name, CacheManager.class,

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import io.macula.gossip.testing.TestTransactions;
+import org.awaitility.Awaitility;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -143,11 +145,24 @@ enum Workload {
 					() -> traffic.onFirst(0, 200, (request) -> request.readReactively().block()), Load.NEW_THREAD)))),
 
 	REACTIVE_BATCH_JOB((subject) -> Read.MONO.supports(subject) && subject.option() != Option.TRANSACTION_AWARE,
-			(traffic) -> reactiveBatch(traffic,
-					Flux.range(0, 200)
-						.map((number) -> traffic.request(number, 0))
-						.concatMap((request) -> request.readReactively().doOnNext(request::record))
-						.then())),
+			(traffic) -> reactiveBatch(traffic, Flux.range(0, 200)
+				.map((number) -> traffic.request(number, 0))
+				.concatMap((request) -> request.readReactively().repeat(request.number / 100).doOnNext(request::record))
+				.then())),
+
+	POLLING_UNTIL_AN_ENTRY_EXPIRES(Workload::isCaffeine, (traffic) -> {
+		Cache expiring = traffic.first().cache("expiring");
+		traffic.onFirst(0, 1, (request) -> request.instance.inTransaction(Isolation.DEFAULT, () -> {
+			CompletableFuture.runAsync(expiring::clear, Load.NEW_THREAD).join();
+			AtomicInteger row = new AtomicInteger();
+			Awaitility.await()
+				.pollInSameThread()
+				.atMost(Duration.ofSeconds(4))
+				.until(() -> request.instance.methods.cacheable(expiring, "state",
+						Load.of(() -> request.query(row.incrementAndGet()))) == 2);
+			return row.get();
+		}));
+	}),
 
 	EVICTION_AND_PUT_IN_ONE_TRANSACTION(Workload::hasNoLoader, (traffic) -> traffic.onFirst(0, 20, (request) -> {
 		TestTransactions.commit(() -> {
