@@ -25,8 +25,8 @@ final class LinkedInstance {
 	/** The jobs that have failed there, and have succeeded here since. */
 	final Set<String> succeededJobs = new HashSet<>();
 
-	/** The names of its tasks with a trigger. */
-	Set<String> tasks = Set.of();
+	/** The names of its tasks with a trigger, once it has listed them all. */
+	@Nullable Set<String> tasks;
 
 	/** The last of its changes of due times that this node has. */
 	long receivedTimes;

@@ -56,8 +56,7 @@ final class MissedDueTimes {
 		}
 		report(job, start.accountedBefore(), due.minusMillis(1),
 				start.isSameTerm() ? MissedRuns.Cause.BUSY_SCHEDULER : MissedRuns.Cause.FAILOVER);
-		// With virtual threads, a later time can have its own run
-		Instant until = run.isLate() ? run.startedAt() : this.dueTimes.beforePending(due, run.startedAt());
+		Instant until = withoutRunUntil(due, run, run.startedAt());
 		if (report(job, Math.max(start.accountedBefore(), due.toEpochMilli()), until,
 				MissedRuns.Cause.BUSY_SCHEDULER)) {
 			ledger.accountFor(this.name, lastDueTime(due, until).toEpochMilli());
@@ -68,13 +67,20 @@ final class MissedDueTimes {
 	/**
 	 * Report the due times that passed while a run was waiting for the others.
 	 */
-	void waited(String job, Instant due, Instant since) {
+	void waited(String job, Instant due, TaskRun run, Instant since) {
 		TaskLedger ledger = this.ledger.get();
-		Instant until = this.dueTimes.beforePending(due, this.dueTimes.now());
+		Instant until = withoutRunUntil(due, run, this.dueTimes.now());
 		if (report(job, Math.max(since.toEpochMilli(), ledger.accountedUntil(this.name)), until,
 				MissedRuns.Cause.WAITING)) {
 			ledger.accountFor(this.name, lastDueTime(due, until).toEpochMilli());
 		}
+	}
+
+	/**
+	 * With virtual threads, a later time can have its own run, except during a late one.
+	 */
+	private Instant withoutRunUntil(Instant due, TaskRun run, Instant time) {
+		return run.isLate() ? time : this.dueTimes.beforePending(due, time);
 	}
 
 	private Instant lastDueTime(Instant due, Instant until) {

@@ -228,7 +228,7 @@ public final class TaskRun {
 		if (since != null) {
 			this.task.waiting(-1);
 			if (this.state == State.ADMITTED && this.due != null) {
-				this.task.waited(job, this.due, since);
+				this.task.waited(job, this.due, this, since);
 			}
 		}
 	}

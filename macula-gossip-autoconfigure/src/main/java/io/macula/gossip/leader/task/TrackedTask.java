@@ -157,8 +157,8 @@ public final class TrackedTask {
 		this.waiting += change;
 	}
 
-	void waited(String job, Instant due, Instant since) {
-		Objects.requireNonNull(this.missed).waited(job, due, since);
+	void waited(String job, Instant due, TaskRun run, Instant since) {
+		Objects.requireNonNull(this.missed).waited(job, due, run, since);
 	}
 
 	/**

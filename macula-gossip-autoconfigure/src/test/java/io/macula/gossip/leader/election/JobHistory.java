@@ -135,7 +135,7 @@ final class JobHistory {
 			require(covered || hadNothingToCountFrom(job, runs, due) || reported.containsKey(due)
 					|| leaderLackedJob(job, due, next) || overlaps(this.separations, due, next)
 					|| overlaps(this.forgotten.getOrDefault(job, List.of()), due, next),
-					"A cron job neither ran nor was reported as missed: %s at %d", job, due);
+					"A cron job neither ran nor was reported as missed: %s at %d. Its runs: %s", job, due, runs);
 			require(!reported.getOrDefault(due, false) || runs.stream().noneMatch((run) -> run.due == due)
 					|| !isFaultFree(due, next), "A cron job ran but was reported as missed: %s at %d", job, due);
 		}

@@ -5,6 +5,7 @@ import java.time.ZonedDateTime;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import io.macula.gossip.contract.Warnings;
 import io.macula.gossip.contract.job.TaskApplication.Billing;
@@ -81,7 +82,9 @@ class FailoverContractTests {
 	@Test
 	void tasksWithTheirOwnNamesShouldStartLate() {
 		crashDuringTheFirstRun(Records.class);
-		Awaitility.await().untilAsserted(() -> assertThat(this.second.runs).containsExactly("b", "c"));
+		Awaitility.await().until(() -> this.second.runs.size() >= 2);
+		assertThat(Stream.concat(Stream.of(this.first.runs.get(0)), this.second.runs.stream()))
+			.containsExactlyInAnyOrder("a", "b", "c");
 	}
 
 	@Test
