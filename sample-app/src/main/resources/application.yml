@@ -6,13 +6,14 @@ spring:
       # Skips Spring Cloud's reverse DNS look-up of this machine's address, which can delay start-up
       ignored-interfaces: ".*"
 
-# All of these are optional. The first four have their default values.
+# All of these are optional
 macula:
   gossip:
-    addr: 230.1.1.251
-    port: 45892
-    interval: 1500ms
-    ttl: 1
+    # The defaults. That of addr depends on the protocol.
+    # addr: 230.1.1.251
+    # port: 45892
+    # interval: 1500ms
+    # ttl: 1
     # Across machines, give every node the same secret: set the environment variable
     # MACULA_GOSSIP_SECRET. With this line, as in the profile "secured", the variable is required.
     # secret: ${MACULA_GOSSIP_SECRET}

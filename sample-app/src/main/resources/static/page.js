@@ -30,19 +30,17 @@ async function poll(id, toLines, absent) {
 	setTimeout(poll, 1000, id, toLines, absent);
 }
 
-// Shows a failure for five seconds
-async function post(path, body, errorId) {
-	const failure = element(errorId);
-	clearTimeout(failure.timer);
-	failure.textContent = '';
-	try {
-		await request(path, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) });
-		return true;
-	} catch (error) {
-		failure.textContent = `The request failed: ${describe(error)}.`;
-		failure.timer = setTimeout(() => failure.replaceChildren(), 5000);
-		return false;
-	}
+// Returns the error, if the request fails
+function post(path, body) {
+	return request(path, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) })
+		.then(() => undefined, (error) => error);
+}
+
+// Shows each failure on its own line
+function report(id, text, millis) {
+	const line = Object.assign(document.createElement('div'), { textContent: text });
+	element(id).append(line);
+	setTimeout(() => line.remove(), millis);
 }
 
 poll('members', ({ self, others, changes }) => {
@@ -70,13 +68,18 @@ element('note').addEventListener('submit', async (event) => {
 	const text = field.value.trim();
 	field.value = '';
 	field.focus();
-	if (text && !await post('notes', { text }, 'note-error')) {
-		field.value = `${text} ${field.value}`.trim();
+		const error = text && await post('notes', { text });
+	if (error) {
+		// Only a response shows that the instance has refused it
+		report('note-error', `"${text}" ${error.status ? 'was not sent' : 'may have been sent'}: ${describe(error)}.`, 30_000);
+		field.value ||= text;
 	}
 });
-element('evict').addEventListener('click', (event) => {
-	// The second click of a double click has the detail 2
-	if (event.detail < 2) {
-		post('price/eviction', {}, 'evict-error');
+element('evict').addEventListener('click', async (event) => {
+// The second click of a double click has the detail 2
+	const error = event.detail < 2 && await post('price/eviction', {});
+	if (error) {
+		element('evict-error').replaceChildren();
+		report('evict-error', `The request failed: ${describe(error)}.`, 5000);
 	}
 });

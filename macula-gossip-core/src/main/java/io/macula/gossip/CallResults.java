@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The outcome of a call to all instances of an application. Each instance that was called
- * is in exactly one of the two maps, which are unmodifiable and sorted by node name.
+ * is in exactly one of the two maps, unless it has stopped in order. The maps are
+ * unmodifiable and sorted by node name.
  *
  * @param <T> the response type
  * @param responses the responses by node; {@code null} where the handler has returned

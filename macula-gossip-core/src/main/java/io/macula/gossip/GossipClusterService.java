@@ -270,7 +270,7 @@ public interface GossipClusterService extends SmartLifecycle {
 	 * Call a handler on every {@linkplain #getTrustedNodes() trusted} instance of an
 	 * application, including this one, whether or not it is ready. The calls run side by
 	 * side, and this method does not block. An instance that is already down is not
-	 * called.
+	 * called, and one that stops in order instead of responding is no failure.
 	 * <p>
 	 * While this node is {@linkplain #isJoining() joining}, it first waits, for up to
 	 * half of the timeout. The request is converted only then, so do not change it.

@@ -24,6 +24,9 @@ import org.springframework.util.Assert;
  */
 final class InstanceCalls<T> {
 
+	/** A call fails with its link, just before the node is down. */
+	private static final Duration UNTIL_DOWN = Duration.ofMillis(500);
+
 	private final Map<NodeName, CompletableFuture<@Nullable T>> calls = new HashMap<>();
 
 	private final Map<NodeName, @Nullable T> responses = Collections
@@ -31,7 +34,10 @@ final class InstanceCalls<T> {
 
 	private final Map<NodeName, CallException> failures = new ConcurrentHashMap<>();
 
-	private InstanceCalls() {
+	private final GossipClusterService service;
+
+	private InstanceCalls(GossipClusterService service) {
+		this.service = service;
 	}
 
 	static <T> CompletableFuture<CallResults<T>> start(GossipClusterService service, String application, String process,
@@ -51,7 +57,7 @@ final class InstanceCalls<T> {
 					"Call to '%s' on the instances of '%s' failed: the service is not running".formatted(process,
 							application)));
 		}
-		InstanceCalls<T> all = new InstanceCalls<>();
+		InstanceCalls<T> all = new InstanceCalls<>(service);
 		all.call(
 				nodes.stream()
 					.filter((node) -> application.strip().equalsIgnoreCase(node.application()))
@@ -93,14 +99,31 @@ final class InstanceCalls<T> {
 
 	private CompletableFuture<?> record(NodeName node) {
 		return Objects.requireNonNull(this.calls.get(node)).handle((response, failure) -> {
-			if (failure == null) {
-				this.responses.put(node, response);
+			if (failure != null) {
+				return failed(node, asCallException(node, failure));
 			}
-			else {
-				this.failures.put(node, asCallException(node, failure));
-			}
-			return node;
-		});
+			this.responses.put(node, response);
+			return CompletableFuture.completedFuture(true);
+		}).thenCompose(Function.identity());
+	}
+
+	/**
+	 * Record a failure, unless the instance is stopping in order.
+	 */
+	private CompletableFuture<Boolean> failed(NodeName node, CallException failure) {
+		if (!(failure.getCause() instanceof NodeStoppingException)) {
+			this.failures.put(node, failure);
+		}
+		if (failure.getReason() != CallException.Reason.NODE_DOWN || failure.getCause() != null
+				|| !(this.service.getMessenger() instanceof CallAllSupport support)) {
+			return CompletableFuture.completedFuture(true);
+		}
+		long begun = System.nanoTime();
+		return JoiningCalls
+			.when(() -> System.nanoTime() - begun > UNTIL_DOWN.toNanos()
+					|| this.service.getTrustedNodes().stream().map(GossipNode::name).noneMatch(node::equals))
+			.thenApplyAsync((down) -> support.hasLeft(node) && this.failures.remove(node, failure),
+					support.delayedCallExecutor());
 	}
 
 	/**

@@ -35,7 +35,7 @@ final class JoiningCalls {
 		Supplier<Duration> left = () -> timeout.minusNanos(System.nanoTime() - begun);
 		CompletableFuture<T> result = new CompletableFuture<>();
 		// Not the timer, because sending converts the request and can run callbacks
-		Executor threads = (service.getMessenger() instanceof DelayedCallThreads own) ? own.delayedCallExecutor()
+		Executor threads = (service.getMessenger() instanceof CallAllSupport own) ? own.delayedCallExecutor()
 				: result.defaultExecutor();
 		when(() -> result.isDone() || left.get().compareTo(timeout.dividedBy(2)) <= 0 || !service.isJoining())
 			.thenComposeAsync((any) -> {
@@ -55,7 +55,7 @@ final class JoiningCalls {
 		return result;
 	}
 
-	private static CompletableFuture<Boolean> when(BooleanSupplier done) {
+	static CompletableFuture<Boolean> when(BooleanSupplier done) {
 		return CompletableFuture.supplyAsync(done::getAsBoolean, NEXT_POLL)
 			.thenCompose((reached) -> reached ? CompletableFuture.completedFuture(true) : when(done));
 	}

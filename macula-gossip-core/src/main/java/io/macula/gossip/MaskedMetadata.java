@@ -1,9 +1,12 @@
 package io.macula.gossip;
 
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Hides metadata that may be a credential, such as Spring Boot Admin's
@@ -40,11 +43,15 @@ public final class MaskedMetadata {
 	private static final Pattern PLAIN = Pattern
 		.compile(String.join("|", "(?:[A-Za-z]:(?=[/\\\\](?!/)))?" + TEXT + "*+",
 				// An address, an image with its version, and an IPv6 address or a time
-				HOST + "(?::\\d{1,5})?", TEXT + "++:v?\\d++\\.\\d[\\w.+-]*+",
+				HOST + "(?::\\d{1,5})?", TEXT + "++:(?:v?\\d++\\.\\d[\\w.+-]*+|latest)", "#\\d{1,9}",
 				"(?:\\p{XDigit}{0,4}:){2,7}[\\p{XDigit}.]{0,15}(?:%[\\w.]++|/\\d{1,3})?",
 				"(?:[\\d-]{10}T)?\\d\\d:\\d\\d[\\d:.+Z-]*+",
 				// A URL without user or query
 				"(?:[A-Za-z][\\w+.-]*+:){1,3}//(?:" + HOST + "(?::\\d{1,5})?)?(?:/" + TEXT + "*+)?"));
+
+	/** Under any other key, it cannot be told from {@code user:password}. */
+	private static final Pattern IMAGE = Pattern
+		.compile("(?:" + HOST + ":\\d{1,5}/)?[\\w./-]++(?::[\\w.-]++)?(?:@sha256:\\p{XDigit}{64})?");
 
 	private static final Pattern SEPARATOR = Pattern.compile("[ ,]++");
 
@@ -61,30 +68,45 @@ public final class MaskedMetadata {
 		metadata.forEach((key, value) -> {
 			// A service instance that the application creates can have a null value
 			String text = String.valueOf(value);
-			masked.put(key, (SECRET_KEY.matcher(key).find() || !isPlain(text)) ? MASK : text);
+			masked.put(key, (reason(key, text) != null) ? MASK : text);
 		});
 		return masked;
 	}
 
 	/**
-	 * Explain the values that have been masked.
-	 * @param masked a result of {@link #of}
+	 * Explain the values that {@link #of} masks.
+	 * @param metadata the metadata
 	 * @return the reason for each key whose value is masked
 	 */
-	public static Map<String, String> reasons(Map<String, String> masked) {
+	public static Map<String, String> reasons(Map<String, String> metadata) {
 		Map<String, String> reasons = new TreeMap<>();
-		masked.forEach((key, value) -> {
-			if (value.equals(MASK)) {
-				reasons.put(key, SECRET_KEY.matcher(key).find() ? "its key suggests a credential"
-						: "it could hold a credential, like any value with @, & or a long random word");
+		metadata.forEach((key, value) -> {
+			String reason = reason(key, value);
+			if (reason != null || value.equals(MASK)) {
+				reasons.put(key, (reason != null) ? reason : "its node sends it masked");
 			}
 		});
 		return reasons;
 	}
 
-	private static boolean isPlain(String value) {
-		return SEPARATOR.splitAsStream(value).allMatch(PLAIN.asMatchPredicate()) && !SECRET_VALUE.matcher(value).find()
-				&& LONG_WORD.matcher(value).results().map(MatchResult::group).noneMatch(RANDOM.asMatchPredicate());
+	private static @Nullable String reason(String key, String value) {
+		if (SECRET_KEY.matcher(key).find()) {
+			return "its key suggests a credential";
+		}
+		if (key.toLowerCase(Locale.ROOT).endsWith("image") && IMAGE.matcher(value).matches() && !hasRandomWord(value)) {
+			return null;
+		}
+		if (!SEPARATOR.splitAsStream(value).allMatch(PLAIN.asMatchPredicate())) {
+			return "it could hold a credential: it has punctuation that no plain text, address or version has";
+		}
+		if (SECRET_VALUE.matcher(value).find() || hasRandomWord(value)) {
+			return "it could hold a credential: it has a word such as 'token', or a long random one";
+		}
+		return null;
+	}
+
+	private static boolean hasRandomWord(String value) {
+		return LONG_WORD.matcher(value).results().map(MatchResult::group).anyMatch(RANDOM.asMatchPredicate());
 	}
 
 }

@@ -13,7 +13,13 @@ public enum Protocol {
 	/**
 	 * Elixir's libcluster, strategy {@code Cluster.Strategy.Gossip}.
 	 */
-	LIBCLUSTER("233.252.1.32");
+	LIBCLUSTER("233.252.1.32"),
+
+	/**
+	 * Elixir's libcluster, strategy {@code Cluster.Strategy.AuthenticatedGossip}. It
+	 * needs a secret or a cookie, and clocks that differ by at most 30 seconds.
+	 */
+	LIBCLUSTER_AUTHENTICATED("233.252.1.32");
 
 	private final String defaultAddr;
 

@@ -90,7 +90,7 @@ final class DashboardData {
 						facts != null && facts.leader(), "uptime",
 						(facts != null) ? facts.uptime() : Duration.between(connectedAt, Instant.now()).toMillis(),
 						"uptimeKnown", facts != null, "metadata", metadata, "link", link));
-		row.put("masked", MaskedMetadata.reasons(metadata));
+		row.put("masked", MaskedMetadata.reasons(node.metadata()));
 		row.put("starter", (facts != null) ? facts.starter() : "");
 		return row;
 	}

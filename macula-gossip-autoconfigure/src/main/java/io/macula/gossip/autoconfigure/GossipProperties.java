@@ -44,8 +44,8 @@ public class GossipProperties {
 
 	/**
 	 * Multicast group for announcements, or 255.255.255.255 to broadcast. Must be the
-	 * same on every node. If not set and the protocol is libcluster, 233.252.1.32 is
-	 * used.
+	 * same on every node. If not set and the protocol is one of libcluster, 233.252.1.32
+	 * is used.
 	 */
 	private @Nullable String addr;
 
@@ -143,7 +143,7 @@ public class GossipProperties {
 	private ConnectionMode connectionMode = ConnectionMode.DISTRIBUTION;
 
 	/**
-	 * Wire format of announcements: macula or libcluster.
+	 * Wire format of announcements: macula, libcluster or libcluster-authenticated.
 	 */
 	private Protocol protocol = Protocol.MACULA;
 

@@ -86,7 +86,7 @@ public final class Broadcast implements WarningSource, ApplicationContextAware, 
 		this.format = new BatchFormat(converter);
 		this.timer = new ChannelTimer(channel);
 		this.sender = new ChannelSender(cluster, channel, policy, this.format, this.timer, this.statistics);
-		this.receiver = new ChannelReceiver(cluster, channel, policy, this.format, this.statistics);
+		this.receiver = new ChannelReceiver(cluster, channel, policy, this.format, this.statistics, this.timer);
 		this.order = new EventOrder(cluster, this.timer, this.statistics, this.receiver::arrivedAt);
 		this.callbacks = new CallbackQueue(channel, this.timer, this::retrying, this.statistics);
 	}

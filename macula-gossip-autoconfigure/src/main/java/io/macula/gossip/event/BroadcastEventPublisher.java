@@ -13,6 +13,7 @@ import io.macula.gossip.broadcast.channel.Audience;
 import io.macula.gossip.broadcast.channel.Item;
 import io.macula.gossip.broadcast.order.Transactions;
 import io.macula.gossip.broadcast.send.Receipt;
+import io.macula.gossip.reactive.ReactiveTransactions;
 import io.macula.gossip.support.conversion.CheckingConverter;
 import io.macula.gossip.support.conversion.DeferredConverter;
 import io.macula.gossip.support.conversion.MissingHints;
@@ -149,7 +150,7 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 		Assert.state(Transactions.isActive() || !this.reactiveTransactions.get(),
 				() -> "The event '%s' was not published: this thread has no transaction, and ClusterEventPublisher cannot see a reactive one. Use ReactiveClusterEventPublisher.publishAfterCommit, or publish if there is no transaction."
 					.formatted(item.name()));
-		Transactions.afterCommit(() -> send(event, item, audience, result, Transactions.isCompleted()),
+		Transactions.afterCommit(() -> send(event, item, audience, result, Local.ofThisThread()),
 				() -> result.cancel(false));
 		return result;
 	}
@@ -161,22 +162,42 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 	Runnable prepare(Object event, @Nullable EventTarget target) {
 		Audience audience = (target != null) ? target.audience() : instances();
 		Item item = serialize(event, audience);
-		return () -> send(event, item, audience, new PublishFuture(this.broadcast::confirmSoon), true);
+		return () -> send(event, item, audience, new PublishFuture(this.broadcast::confirmSoon), Local.LATER);
+	}
+
+	/**
+	 * Send an event that Spring's publisher has taken to the other instances, after the
+	 * commit if there is a transaction.
+	 * @param source the source of Spring's event, which can name a reactive transaction
+	 */
+	void publishElsewhere(Object event, Object source) {
+		if (this.broadcast.isStandalone()) {
+			return;
+		}
+		Audience audience = instances();
+		Item item = serialize(event, audience);
+		Runnable send = () -> send(event, item, audience, new PublishFuture(this.broadcast::confirmSoon), Local.NONE);
+		if (Transactions.isActive() || !this.reactiveTransactions.get()
+				|| !ReactiveTransactions.afterCommitOf(source, send)) {
+			Transactions.afterCommit(send, () -> {
+			});
+		}
 	}
 
 	private CompletableFuture<PublishResult> send(Object event, Audience audience) {
 		Item item = serialize(event, audience);
 		PublishFuture result = new PublishFuture(this.broadcast::confirmSoon);
-		send(event, item, audience, result, Transactions.isCompleted());
+		send(event, item, audience, result, Local.ofThisThread());
 		return result;
 	}
 
-	private void send(Object event, Item item, Audience audience, PublishFuture result, boolean afterCommit) {
+	private void send(Object event, Item item, Audience audience, PublishFuture result, Local listeners) {
 		EventObservations.run(this.observations.publishing(item.name(), item.headers()), () -> {
 			this.recorder.accept(event);
-			boolean here = audience.includes(this.application);
-			Runnable local = () -> this.local
-				.publishEvent(new ClusterEventEnvelope<>(this, event, this.broadcast.cluster().getNodeName(), true));
+			boolean here = listeners != Local.NONE && audience.includes(this.application);
+			boolean afterCommit = listeners == Local.LATER;
+			Runnable local = () -> HandledEvents.during(event, () -> this.local
+				.publishEvent(new ClusterEventEnvelope<>(this, event, this.broadcast.cluster().getNodeName(), true)));
 			// After a commit, a transactional listener on this thread would join the
 			// finished transaction and lose its changes. A new transaction would need a
 			// second connection while the first is still held, which can exhaust the
@@ -206,6 +227,19 @@ public final class BroadcastEventPublisher implements ClusterEventPublisher, Sma
 				result.complete(new PublishResult(receipt.delivered(), receipt.unreachable()));
 			}
 		}, (sent.isDone() && result.getNumberOfDependents() == 0) ? Runnable::run : this.broadcast.callbacks());
+	}
+
+	/**
+	 * When this instance's listeners get an event.
+	 */
+	private enum Local {
+
+		NOW, LATER, NONE;
+
+		static Local ofThisThread() {
+			return Transactions.isCompleted() ? LATER : NOW;
+		}
+
 	}
 
 }

@@ -7,9 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a record or bean as an event that {@link ClusterEventPublisher} can send to other
- * nodes. It travels as JSON under the given name. The type must not extend
- * {@code ApplicationEvent}.
+ * Marks a record or bean as an event that reaches the other instances, whether
+ * {@link ClusterEventPublisher} or Spring's own publisher takes it. It travels as JSON
+ * under the given name. The type must not extend {@code ApplicationEvent}.
  * <p>
  * Unknown and missing fields are tolerated, and so are different Jackson naming
  * strategies. An unknown name is counted and logged. An event that the receiver cannot

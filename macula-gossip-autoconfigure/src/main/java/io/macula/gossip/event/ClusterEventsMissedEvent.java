@@ -9,11 +9,11 @@ import org.springframework.context.ApplicationEvent;
  * during a partition, while a listener blocked, or because this node cannot read them. It
  * takes their place in the order of that sender's events.
  * <p>
- * It is also published, without an {@link #isExact() exact} count, if the sender
- * published an event while this instance was starting and not yet connected, or if the
- * sender was lost and another instance of its application connects. That loss is reported
- * once, on the nodes that saw it. Other applications get the event only if the sender
- * fell silent.
+ * It is also published, without an {@link #isExact() exact} count, if events were
+ * published while this instance was starting and not yet connected: once, when it has
+ * joined, with one of their senders. It is also published if the sender was lost and
+ * another instance of its application connects. That loss is reported once, on the nodes
+ * that saw it. Other applications get the event only if the sender fell silent.
  */
 public final class ClusterEventsMissedEvent extends ApplicationEvent {
 
@@ -23,6 +23,8 @@ public final class ClusterEventsMissedEvent extends ApplicationEvent {
 
 	private final boolean exact;
 
+	private final String reason;
+
 	/**
 	 * Create an event.
 	 * @param source the object that publishes it
@@ -30,7 +32,7 @@ public final class ClusterEventsMissedEvent extends ApplicationEvent {
 	 * @param count how many were lost
 	 */
 	public ClusterEventsMissedEvent(Object source, NodeName sender, long count) {
-		this(source, sender, count, true);
+		this(source, sender, count, true, count + " of its events were lost or unreadable");
 	}
 
 	/**
@@ -39,11 +41,17 @@ public final class ClusterEventsMissedEvent extends ApplicationEvent {
 	 * @param sender the node whose events may have been lost
 	 */
 	public ClusterEventsMissedEvent(Object source, NodeName sender) {
-		this(source, sender, 1, false);
+		this(source, sender, 1, false, "it was lost, and its last events may not have arrived");
 	}
 
-	private ClusterEventsMissedEvent(Object source, NodeName sender, long count, boolean exact) {
+	static ClusterEventsMissedEvent whileStarting(Object source, NodeName sender) {
+		return new ClusterEventsMissedEvent(source, sender, 1, false,
+				"events were published while this instance was starting");
+	}
+
+	private ClusterEventsMissedEvent(Object source, NodeName sender, long count, boolean exact, String reason) {
 		super(source);
+		this.reason = reason;
 		this.exact = exact;
 		this.sender = sender;
 		this.count = count;
@@ -71,6 +79,11 @@ public final class ClusterEventsMissedEvent extends ApplicationEvent {
 	 */
 	public boolean isExact() {
 		return this.exact;
+	}
+
+	@Override
+	public String toString() {
+		return "ClusterEventsMissedEvent[sender=%s, reason=%s]".formatted(this.sender, this.reason);
 	}
 
 }

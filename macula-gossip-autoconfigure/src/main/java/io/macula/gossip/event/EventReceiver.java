@@ -62,12 +62,23 @@ final class EventReceiver implements Receiver {
 	}
 
 	@Override
+	public void missedWhileStarting(NodeName sender) {
+		this.local.publishEvent(ClusterEventsMissedEvent.whileStarting(this.source, sender));
+	}
+
+	@Override
 	public void received(NodeName sender, Item item) {
 		this.order.await(sender, item);
 		Object event = deserialize(sender, item);
 		if (event != null) {
-			EventObservations.run(this.observations.receiving(item.name(), item.headers(), sender),
-					() -> this.local.publishEvent(new ClusterEventEnvelope<>(this.source, event, sender, false)));
+			// An enum constant or an object without state may be a singleton, which the
+			// application publishes too
+			if (!(event instanceof Enum) && item.payload().length > "{}".length()) {
+				HandledEvents.received(event);
+			}
+			EventObservations
+				.run(this.observations.receiving(item.name(), item.headers(), sender), () -> HandledEvents.during(event,
+						() -> this.local.publishEvent(new ClusterEventEnvelope<>(this.source, event, sender, false))));
 		}
 	}
 

@@ -47,6 +47,20 @@ public final class ReactiveTransactions {
 	}
 
 	/**
+	 * Defer an action to the commit of the transaction that Spring's
+	 * {@code TransactionalEventPublisher} gives as an event's source.
+	 * @return whether the source is an active transaction
+	 */
+	public static boolean afterCommitOf(Object source, Runnable action) {
+		if (source instanceof TransactionContext context && context.isActualTransactionActive()
+				&& context.getSynchronizations() != null) {
+			new TransactionSynchronizationManager(context).registerSynchronization(new AfterCommit(action));
+			return true;
+		}
+		return false;
+	}
+
+	/**
 	 * Make each subscription to a method's result report the end of its transaction.
 	 * @param result the result, of a reactive type
 	 * @param subscribed called for each subscription. What it returns runs when the

@@ -1,5 +1,7 @@
 package io.macula.gossip.announcement;
 
+import java.util.function.Supplier;
+
 import io.macula.gossip.NodeName;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,17 @@ public interface AnnouncementFormat {
 	 */
 	default byte[] announcement(NodeName node) {
 		return announcement(node, 0);
+	}
+
+	/**
+	 * Encode one round of a node's announcements.
+	 * @param node the node
+	 * @param linkPort as for {@link #announcement(NodeName, int)}
+	 * @return supplies the bytes for each destination
+	 */
+	default Supplier<byte[]> forEachDestination(NodeName node, int linkPort) {
+		byte[] datagram = announcement(node, linkPort);
+		return () -> datagram;
 	}
 
 	/**

@@ -79,7 +79,17 @@ public sealed interface Decoded {
 		/**
 		 * Its signature was not made with an accepted secret.
 		 */
-		FORGED
+		FORGED,
+
+		/**
+		 * Authentic, but its time is too far from this node's clock.
+		 */
+		STALE,
+
+		/**
+		 * Authentic, but a copy of one that was accepted, or older.
+		 */
+		REPEATED
 
 	}
 

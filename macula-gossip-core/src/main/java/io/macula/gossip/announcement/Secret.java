@@ -67,6 +67,15 @@ public final class Secret {
 	}
 
 	/**
+	 * Derive a key of 32 bytes with HKDF-SHA-256 (RFC 5869), which JDK 17 lacks.
+	 */
+	byte[] hkdf(byte[] salt, byte[] info) {
+		Mac expand = of(of(salt).sign(this.key)).newMac();
+		expand.update(info);
+		return expand.doFinal(new byte[] { 1 });
+	}
+
+	/**
 	 * Return a key for encryption.
 	 * @return the SHA-256 of the secret
 	 */

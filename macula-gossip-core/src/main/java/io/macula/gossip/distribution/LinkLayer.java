@@ -86,6 +86,15 @@ public interface LinkLayer extends AutoCloseable {
 	}
 
 	/**
+	 * Send a tick, which a JVM node answers.
+	 * @param node the node
+	 * @return whether this node is reading the link, and so would receive the answer
+	 */
+	default boolean tick(NodeName node) {
+		return false;
+	}
+
+	/**
 	 * Send a message to a registered process without blocking.
 	 * @param node the node
 	 * @param name the name of the process

@@ -76,7 +76,7 @@ public final class Conversion {
 	public @Nullable Object scalar(@Nullable Object value, ResolvableType type) {
 		Class<?> raw = raw(type);
 		if (value == null) {
-			if (type.toClass().isPrimitive()) {
+			if (type.toClass().isPrimitive() && type.toClass() != void.class) {
 				throw new UnreadableMessageException("Cannot convert null to " + type);
 			}
 			return null;

@@ -119,6 +119,15 @@ public interface AnnouncementChannel extends Closeable {
 	}
 
 	/**
+	 * Send to some peers from a new source port, for which a NAT makes a new entry.
+	 * @param peers all configured peers
+	 * @param silent those that need the new port
+	 * @throws IOException if no socket can be opened
+	 */
+	default void renewSourcePort(Set<InetSocketAddress> peers, Set<InetSocketAddress> silent) throws IOException {
+	}
+
+	/**
 	 * Sends to the group on one interface.
 	 */
 	interface Sender {

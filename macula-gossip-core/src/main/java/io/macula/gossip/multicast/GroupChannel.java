@@ -5,6 +5,7 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
@@ -171,6 +172,25 @@ public final class GroupChannel implements AnnouncementChannel {
 		}
 		catch (RuntimeException ex) {
 			throw new IOException(LogText.messageOf(ex), ex);
+		}
+	}
+
+	@Override
+	public synchronized void renewSourcePort(Set<InetSocketAddress> peers, Set<InetSocketAddress> silent)
+			throws IOException {
+		this.unicast.renewed().renew(peers, silent, silent.isEmpty() ? null : openSender());
+	}
+
+	private DatagramChannel openSender() throws IOException {
+		DatagramChannel socket = DatagramChannel.open();
+		try {
+			socket.bind(new InetSocketAddress(0)).configureBlocking(false);
+			register(socket, Arrival.ANSWER);
+			return socket;
+		}
+		catch (IOException | ClosedSelectorException ex) {
+			socket.close();
+			throw new IOException(ex);
 		}
 	}
 

@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -53,6 +54,8 @@ final class UnicastChannel implements Closeable {
 	private final boolean ipv4BoundByAddress;
 
 	private final DatagramChannel sender;
+
+	private final SourcePorts renewed = new SourcePorts();
 
 	private int senderPort;
 
@@ -101,6 +104,10 @@ final class UnicastChannel implements Closeable {
 
 	DatagramChannel sender() {
 		return this.sender;
+	}
+
+	SourcePorts renewed() {
+		return this.renewed;
 	}
 
 	int senderPort() {
@@ -155,7 +162,8 @@ final class UnicastChannel implements Closeable {
 	}
 
 	void send(InetSocketAddress destination, byte[] datagram) throws IOException {
-		if (this.sender.send(ByteBuffer.wrap(datagram), destination) == 0) {
+		DatagramChannel socket = Objects.requireNonNullElse(this.renewed.socketFor(destination), this.sender);
+		if (socket.send(ByteBuffer.wrap(datagram), destination) == 0) {
 			throw new IOException("the send buffer is full");
 		}
 	}
@@ -169,8 +177,9 @@ final class UnicastChannel implements Closeable {
 	 * microseconds and any host can send from the same port number
 	 */
 	boolean isOwn(InetSocketAddress source, List<InetAddress> localAddresses) {
-		return source.getPort() == this.senderPort && (source.getAddress().isLoopbackAddress()
-				|| localAddresses.contains(source.getAddress()) || isNewLocalAddress(source.getAddress()));
+		return (source.getPort() == this.senderPort || this.renewed.includes(source.getPort()))
+				&& (source.getAddress().isLoopbackAddress() || localAddresses.contains(source.getAddress())
+						|| isNewLocalAddress(source.getAddress()));
 	}
 
 	private boolean isNewLocalAddress(InetAddress address) {
@@ -185,6 +194,7 @@ final class UnicastChannel implements Closeable {
 	@Override
 	public void close() throws IOException {
 		this.sender.close();
+		this.renewed.close();
 		for (DatagramChannel listener : this.listeners) {
 			listener.close();
 		}

@@ -168,7 +168,9 @@ final class GossipOptions {
 				SettingChecks.membership(this.connectionMode, this.interval, this.failureDetection, this.protocol,
 						this.maxNodes, !secrets.isEmpty()),
 				links, cookies, this.ready, this.trustOpenCluster, this.phoenix,
-				new Collaborators(transport, SettingChecks.format(this.protocol, secrets, 2 * this.maxNodes),
+				new Collaborators(transport,
+						SettingChecks.format(this.standalone ? Protocol.MACULA : this.protocol, secrets, links,
+								2 * this.maxNodes, this.clock),
 						SettingChecks.encryption(links, cookies, transport.requiresChallenge()),
 						new MessageCodec(this.messageConverter), this.taskScheduler, threads, this.clock),
 				callbacks());

@@ -411,7 +411,7 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 		GossipSession current = session();
 		NodeName self = getNodeName();
 		return (current != null && self != null) ? current.queries().explain(name, self, getStatus())
-				: Explanation.of(name, self, null, getStatus(), (refusal) -> false, false);
+				: Explanation.of(name, self, null, getStatus(), (refusal) -> false, false, List.of());
 	}
 
 	@Override

@@ -40,9 +40,7 @@ class LogMessagesTests {
 			.anyMatch((line) -> line.contains("this node has left"))
 			.noneMatch((line) -> line.contains(second.getNodeName() + " is down"))
 			.noneMatch((line) -> line.contains("cookie"))
-			.filteredOn((line) -> line.contains("EPMD"))
-			.isNotEmpty()
-			.allMatch((line) -> line.contains("This node serves EPMD, Erlang's port mapper"));
+			.noneMatch((line) -> line.contains("EPMD"));
 	}
 
 	@ParameterizedTest

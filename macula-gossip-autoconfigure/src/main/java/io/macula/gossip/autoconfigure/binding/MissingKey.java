@@ -52,7 +52,8 @@ public final class MissingKey {
 		}
 		ServiceHooks.beforeSockets(builder, (node) -> {
 			CookieChoice cookies = node.cookies();
-			if (node.cluster().equals(GossipClusterService.DEFAULT_CLUSTER) && !node.authenticated()
+			boolean chosen = node.standalone() || node.trustOpenCluster() != null;
+			if (node.cluster().equals(GossipClusterService.DEFAULT_CLUSTER) && !chosen && !node.authenticated()
 					&& (cookies == null || cookies.open())) {
 				check(propertiesType, environment);
 			}
@@ -68,9 +69,9 @@ public final class MissingKey {
 		}
 		environment.getPropertySources().forEach(MissingKey::checkIndentation);
 		new UnknownProperties(propertiesType).findKey(sources, environment).ifPresent((unknown) -> {
-			throw refusal(Objects.requireNonNull(unknown.key()),
-					"the unknown property %s is ignored".formatted(unknown.subject()),
-					unknown.advice() + " If it is not this cluster's key, rename it or give the cluster a key.");
+			throw refusal(Objects.requireNonNull(unknown.key()), "the unknown property %s is ignored".formatted(unknown
+				.subject()), unknown.advice()
+						+ " If it is not this cluster's key, give the cluster a key, or set macula.gossip.trust-open-cluster.");
 		});
 	}
 

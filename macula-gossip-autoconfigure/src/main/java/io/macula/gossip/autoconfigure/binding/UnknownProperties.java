@@ -116,11 +116,15 @@ final class UnknownProperties {
 	 */
 	Optional<Unknown> findKey(Iterable<ConfigurationPropertySource> sources, Environment environment) {
 		return select(sources, environment,
-				(source, name) -> isIntendedForGossip(name, isVariables(source))
-						|| (keyNamedBy(name).isPresent() && !isEmpty(source.getConfigurationProperty(name))))
+				(source, name) -> isIntendedForGossip(name, isVariables(source)) || (keyNamedBy(name).isPresent()
+						&& !resolvesToNothing(source.getConfigurationProperty(name), environment)))
 			.stream()
 			.filter((unknown) -> unknown.key() != null)
 			.findFirst();
+	}
+
+	private static boolean resolvesToNothing(@Nullable ConfigurationProperty property, Environment environment) {
+		return property == null || environment.resolvePlaceholders(property.getValue().toString()).isBlank();
 	}
 
 	private Collection<Unknown> select(Iterable<ConfigurationPropertySource> sources, Environment environment,
@@ -148,7 +152,7 @@ final class UnknownProperties {
 	 */
 	private static Optional<String> keyNamedBy(ConfigurationPropertyName name) {
 		String text = SimilarNames.letters(name.toString());
-		if (!text.contains("gossip") || text.contains("accepted")
+		if (!text.contains("gossip") || text.contains("accepted") || text.endsWith("name")
 				|| BOUND_BY_SPRING.matcher(name.toString()).matches()) {
 			return Optional.empty();
 		}

@@ -22,7 +22,9 @@ import io.macula.gossip.event.BroadcastEventPublisher;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.event.ReactiveClusterEventPublisher;
 import io.macula.gossip.event.ReactiveEventPublisher;
+import io.macula.gossip.event.SpringEventSender;
 import io.micrometer.observation.ObservationRegistry;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -64,6 +66,20 @@ public final class GossipEventAutoConfiguration {
 	@Bean
 	static PayloadListenerFactory gossipPayloadListenerFactory(ListableBeanFactory beans) {
 		return new PayloadListenerFactory(beans);
+	}
+
+	/**
+	 * A child context has no publisher of its own, so only its parent sends an event.
+	 */
+	@Bean
+	static SpringEventSender gossipSpringEventSender(ListableBeanFactory beans) {
+		return new SpringEventSender(() -> ownPublisher(beans));
+	}
+
+	private static @Nullable BroadcastEventPublisher ownPublisher(ListableBeanFactory beans) {
+		String name = "gossipClusterEventPublisher";
+		return (beans.containsBeanDefinition(name) && beans.getBean(name) instanceof BroadcastEventPublisher own) ? own
+				: null;
 	}
 
 	/**

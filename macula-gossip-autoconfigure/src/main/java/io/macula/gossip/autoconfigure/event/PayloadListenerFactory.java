@@ -4,11 +4,13 @@ import java.lang.reflect.Method;
 
 import io.macula.gossip.event.ClusterEventEnvelope;
 import io.macula.gossip.event.EventTypes;
+import io.macula.gossip.event.HandledEvents;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.AnnotationConfigUtils;
 import org.springframework.context.event.ApplicationListenerMethodAdapter;
 import org.springframework.context.event.DefaultEventListenerFactory;
@@ -68,6 +70,17 @@ final class PayloadListenerFactory implements EventListenerFactory, Ordered {
 	public ApplicationListener<?> createApplicationListener(String beanName, Class<?> type, Method method) {
 		Class<?> parameter = method.getParameterTypes()[0];
 		return new ApplicationListenerMethodAdapter(beanName, type, method) {
+
+			@Override
+			public void onApplicationEvent(ApplicationEvent event) {
+				if (event.getClass() == PayloadApplicationEvent.class) {
+					HandledEvents.during(((PayloadApplicationEvent<?>) event).getPayload(),
+							() -> super.onApplicationEvent(event));
+				}
+				else {
+					super.onApplicationEvent(event);
+				}
+			}
 
 			@Override
 			@SuppressWarnings("NullAway") // JDK 17 does not read Spring's type

@@ -12,6 +12,7 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
 import io.macula.gossip.broadcast.channel.Channel;
 import io.macula.gossip.broadcast.channel.ChannelPolicy;
+import io.macula.gossip.broadcast.channel.ChannelTimer;
 import io.macula.gossip.broadcast.channel.Item;
 import io.macula.gossip.broadcast.channel.Statistics;
 import io.macula.gossip.broadcast.wire.BatchFormat;
@@ -44,6 +45,8 @@ public final class ChannelReceiver {
 
 	private final LostSenders lostSenders;
 
+	private final StartReport startReport;
+
 	private final OwnedThreads threads = new OwnedThreads();
 
 	/**
@@ -65,7 +68,8 @@ public final class ChannelReceiver {
 	private volatile boolean refusing;
 
 	public ChannelReceiver(GossipClusterService cluster, Channel channel, ChannelPolicy policy, BatchFormat format,
-			Statistics statistics) {
+			Statistics statistics, ChannelTimer timer) {
+		this.startReport = new StartReport(() -> ServiceInternals.of(cluster).isFindingNodes(), timer);
 		this.cluster = cluster;
 		this.channel = channel;
 		this.policy = policy;
@@ -95,7 +99,7 @@ public final class ChannelReceiver {
 		Mocks.messengerOf(this.cluster).ifPresent((messenger) -> {
 			ServiceInternals internals = ServiceInternals.of(this.cluster);
 			Inbox inbox = new Inbox(receiver, internals.retrying(this.thread), this.statistics,
-					internals.watchListeners("cluster " + this.policy.items()), this.startedAt);
+					internals.watchListeners("cluster " + this.policy.items()), this.startedAt, this.startReport::hold);
 			this.receiver = receiver;
 			this.inbox = inbox;
 			messenger.register(this.channel.process(), new BatchHandler(this.channel, this.format, this.trust, inbox,
@@ -178,6 +182,7 @@ public final class ChannelReceiver {
 		if (inbox == null || receiver == null || this.threads.includesCurrent()) {
 			return false;
 		}
+		this.startReport.release();
 		inbox.awaitIdle(deadline);
 		receiver.awaitIdle(deadline);
 		return true;

@@ -61,9 +61,14 @@ final class Inbox {
 	private final Set<NodeName> uncounted = new HashSet<>();
 
 	/**
-	 * The {@link System#nanoTime()} before which the application had loaded no state.
+	 * The {@link System#nanoTime()} after which the application has loaded its state.
 	 */
-	private final long startedAt;
+	private long loadedAt;
+
+	/** Runs the report of what was missed during the start. */
+	private final Executor afterJoining;
+
+	private boolean reportingStart;
 
 	/**
 	 * When the item arrived that the receiver is handling. Used by the channel's thread.
@@ -75,8 +80,10 @@ final class Inbox {
 	 */
 	private volatile long blockedAt = -1;
 
-	Inbox(Receiver receiver, Executor thread, Statistics statistics, ListenerWatch watch, long startedAt) {
-		this.startedAt = startedAt;
+	Inbox(Receiver receiver, Executor thread, Statistics statistics, ListenerWatch watch, long startedAt,
+			Executor afterJoining) {
+		this.loadedAt = startedAt;
+		this.afterJoining = afterJoining;
 		this.watch = watch;
 		this.receiver = receiver;
 		this.queue = new SerialQueue<>(thread, this.backlog, this::run);
@@ -133,11 +140,20 @@ final class Inbox {
 	 * the state that the application has loaded is newer.
 	 */
 	private synchronized Sender begin(NodeName node, Batch batch, long now) {
-		if (batch.earlierAge() != Batch.NONE
-				&& batch.earlierAge() <= TimeUnit.NANOSECONDS.toMillis(now - this.startedAt)) {
-			mayHaveMissed(node);
+		if (batch.earlierAge() != Batch.NONE && batch.earlierAge() <= TimeUnit.NANOSECONDS.toMillis(now - this.loadedAt)
+				&& !this.reportingStart) {
+			this.reportingStart = true;
+			this.afterJoining.execute(() -> add(0, () -> reportStart(node)));
 		}
 		return sender(node, batch);
+	}
+
+	private void reportStart(NodeName node) {
+		synchronized (this) {
+			this.reportingStart = false;
+			this.loadedAt = System.nanoTime();
+		}
+		this.receiver.missedWhileStarting(node);
 	}
 
 	private void add(NodeName node, Sender sender, Batch.Entry entry, long now) {

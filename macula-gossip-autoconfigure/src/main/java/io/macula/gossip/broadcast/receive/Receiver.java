@@ -20,12 +20,20 @@ public interface Receiver {
 	void missed(NodeName sender, long count);
 
 	/**
-	 * An unknown number of a sender's items may have been lost: it sent them while this
-	 * application was starting, or it was lost and has been replaced.
+	 * An unknown number of a sender's items may have been lost, because it was lost and
+	 * has been replaced.
 	 * @param sender the sender
 	 */
 	default void mayHaveMissed(NodeName sender) {
 		missed(sender, 1);
+	}
+
+	/**
+	 * Items were sent while this application was starting.
+	 * @param sender the first node that has said so
+	 */
+	default void missedWhileStarting(NodeName sender) {
+		mayHaveMissed(sender);
 	}
 
 	/**

@@ -85,8 +85,11 @@ final class Misses {
 		Match match = takeRecent(key);
 		// Another thread's put may have taken this thread's miss
 		Miss last = takeLast(key);
-		return (last == null) ? match : (match == null) ? new Match(last.origin(), false)
-				: new Match(last.origin().and(match.origin()), match.amongFirstPuts());
+		if (last == null) {
+			return match;
+		}
+		return (match != null) ? new Match(last.origin().and(match.origin()), match.amongFirstPuts())
+				: new Match(last.origin(), false);
 	}
 
 	private @Nullable Miss takeLast(@Nullable Object key) {

@@ -72,7 +72,10 @@ public final class TransactionStarts {
 	 */
 	@Nullable ValueOrigin ofTransaction() {
 		Start start = innermost();
-		return (start == null) ? null : start.suspended ? start.around : start.origin;
+		if (start == null) {
+			return null;
+		}
+		return start.suspended ? start.around : start.origin;
 	}
 
 	/**

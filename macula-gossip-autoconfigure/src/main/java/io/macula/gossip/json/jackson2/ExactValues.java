@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
@@ -18,6 +19,7 @@ import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.EnumFeature;
@@ -72,6 +74,17 @@ final class ExactValues {
 		return mapper.registerModule(module(mapper))
 			.registerModule(ExactDates
 				.module((type) -> DateForms.readsMillis(mapper.readerFor(type).withRootName("")::readValue)));
+	}
+
+	/**
+	 * Return a writer without the generator's settings, which a mapper has in its
+	 * factory.
+	 */
+	static ObjectWriter writer(ObjectMapper mapper) {
+		ObjectWriter[] writer = { mapper.writer() };
+		ExactForms.reset(JsonGenerator.Feature.values(), JsonGenerator.Feature::enabledByDefault,
+				(feature, on) -> writer[0] = on ? writer[0].with(feature) : writer[0].without(feature));
+		return writer[0];
 	}
 
 	@SuppressWarnings("unchecked")

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
@@ -47,6 +48,8 @@ public final class JacksonMessageConverter implements GossipMessageConverter, Tr
 	 * Reads values that did not arrive as JSON. Their types are exact, so nothing is
 	 * coerced.
 	 */
+	private final Supplier<ObjectWriter> writer;
+
 	private final Supplier<ObjectMapper> valueMapper;
 
 	private final Supplier<TreeWriter> treeWriter;
@@ -62,6 +65,7 @@ public final class JacksonMessageConverter implements GossipMessageConverter, Tr
 	@SuppressWarnings("this-escape") // The suppliers run only after construction
 	private JacksonMessageConverter(Supplier<@Nullable ObjectMapper> source) {
 		this.mapper = new Derived<>(source, () -> createMapper(source.get(), ExactValues::apply));
+		this.writer = new Derived<>(source, () -> ExactValues.writer(this.mapper.get()));
 		this.valueMapper = new Derived<>(source, this::createValueMapper);
 		this.strictReaders = new ReaderCache<>((type) -> reader(this.mapper.get(), type));
 		this.lenientReaders = new ReaderCache<>((type) -> reader(this.mapper.get(), type, EXACT_FIELDS));
@@ -130,7 +134,7 @@ public final class JacksonMessageConverter implements GossipMessageConverter, Tr
 
 	@Override
 	public byte[] write(Object value) {
-		return unchecked(this.mapper.get()::writeValueAsBytes, value);
+		return unchecked(this.writer.get()::writeValueAsBytes, value);
 	}
 
 	@Override

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.BeanProperty;
@@ -69,6 +71,8 @@ public final class ExactValues {
 		ExactForms.reset(SerializationFeature.values(), SerializationFeature::enabledByDefault, mapper::configure);
 		ExactForms.reset(DateTimeFeature.values(), DateTimeFeature::enabledByDefault, mapper::configure);
 		ExactForms.reset(EnumFeature.values(), EnumFeature::enabledByDefault, mapper::configure);
+		ExactForms.reset(JsonWriteFeature.values(), JsonWriteFeature::enabledByDefault, mapper::configure);
+		ExactForms.reset(StreamWriteFeature.values(), StreamWriteFeature::enabledByDefault, mapper::configure);
 		// An annotation may still write a time as a number
 		if (!source.isEnabled(DateTimeFeature.WRITE_DATE_TIMESTAMPS_AS_NANOSECONDS)) {
 			mapper.disable(DateTimeFeature.READ_DATE_TIMESTAMPS_AS_NANOSECONDS);

@@ -63,11 +63,12 @@ function withAges(text, now) {
 }
 
 /**
- * Split the filter into words. A quoted text is one, and so is a negation such as "not ready".
+ * Split the filter into words. A quoted text is one, and so is a negation such as "not ready", and a pair with spaces around its "=".
  */
 function terms() {
-	return (byId('filter').value.toLowerCase().match(/\bnot\s+\S+|(?:"[^"]*"?|[^\s"])+/g) ?? [])
-		.map((term) => term.replaceAll('"', '').replace(/^not\s+/, 'not '));
+	const text = byId('filter').value.toLowerCase().replace(/"[^"]*"?|\s+=\s*/g, (part) => part.startsWith('"') ? part : '=');
+	return (text.match(/\b(?:state=)?not\s+\S+|(?:"[^"]*"?|[^\s"])+/g) ?? [])
+		.map((term) => term.replaceAll('"', '').replace(/^(state=)?not\s+/, '$1not '));
 }
 
 /**
@@ -98,13 +99,18 @@ function createRow(node) {
 	return row;
 }
 
+function columns(instance) {
+	return [...['application', 'node', 'state', 'version', 'starter', 'link', 'address'].map((key) => [key, instance[key] ?? '']),
+		['leader', Boolean(instance.leader)]];
+}
+
 function updateRow(row, instance, self) {
 	const [application, node, state, version, starter, zone, leader, uptime, link] = row.cells;
 	row.dataset.state = instance.state;
 	row.classList.toggle('self', instance.node === self);
 	row.hidden = !matches([instance.application, instance.node, instance.version, instance.address,
 		instance.link, instance.leader ? 'leader' : '', ...Object.values(instance.metadata ?? {})],
-		[['starter', instance.starter ?? ''], ...Object.entries(instance.metadata ?? {})], instance.state);
+		[...columns(instance), ...Object.entries(instance.metadata ?? {})], instance.state);
 	setText(application, instance.application || '(no name)');
 	setText(node.querySelector('.pod'), instance.metadata?.pod ? `pod ${unlessMasked(instance.metadata.pod)}` : '');
 	setText(state, instance.state);
@@ -150,7 +156,8 @@ function renderInstances(cluster) {
  * List the nodes that match the filter, and return a sentence on the others.
  */
 function showAbsent(target, nodes, now) {
-	const isShown = ({ node, application, metadata = {}, why }) => matches([node, application, why, ...Object.values(metadata)], Object.entries(metadata));
+	const isShown = ({ node, application, metadata = {}, why }) => matches([node, application, why, ...Object.values(metadata)],
+		[['node', node], ['application', application], ...Object.entries(metadata)]);
 	const hidden = nodes.filter((each) => !isShown(each));
 	const shown = nodes.filter(isShown).map(({ node, metadata, why, omittedEntries }) => ({
 		node,

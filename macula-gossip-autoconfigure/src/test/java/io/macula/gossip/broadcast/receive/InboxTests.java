@@ -28,7 +28,7 @@ class InboxTests implements Receiver {
 	private final List<Runnable> work = new ArrayList<>();
 
 	private final Inbox inbox = new Inbox(this, this.work::add, new Statistics(), new ListenerWatch("events"),
-			System.nanoTime() - TimeUnit.HOURS.toNanos(1));
+			System.nanoTime() - TimeUnit.HOURS.toNanos(1), Runnable::run);
 
 	@Test
 	void whenSequenceNumbersAreSkippedShouldReportEachGapInOrder() throws Exception {

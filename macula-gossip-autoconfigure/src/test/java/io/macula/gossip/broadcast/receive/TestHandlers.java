@@ -20,8 +20,9 @@ public final class TestHandlers {
 
 	public static GossipMessageHandler create(GossipClusterService cluster, Receiver receiver, Executor thread,
 			BooleanSupplier refusing) {
-		return new BatchHandler(Channel.EVENTS, new BatchFormat(null), new SenderTrust(cluster),
-				new Inbox(receiver, thread, new Statistics(), new ListenerWatch("events"), System.nanoTime()),
+		return new BatchHandler(
+				Channel.EVENTS, new BatchFormat(null), new SenderTrust(cluster), new Inbox(receiver, thread,
+						new Statistics(), new ListenerWatch("events"), System.nanoTime(), Runnable::run),
 				new Statistics(), refusing);
 	}
 

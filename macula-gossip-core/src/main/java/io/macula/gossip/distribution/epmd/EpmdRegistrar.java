@@ -213,9 +213,7 @@ public final class EpmdRegistrar implements AutoCloseable {
 		try {
 			this.embedded = EmbeddedEpmd.start(this.settings.port(), this.settings.bindAddresses(),
 					this.settings.scope(), this.settings.limits());
-			logger.info(
-					"This node serves EPMD, Erlang's port mapper, on TCP port %s. If a container or another program needs that port, set macula.gossip.distribution.embedded-epmd=false."
-						.formatted(this.settings.port()));
+			logger.debug("Serving EPMD on TCP port " + this.settings.port());
 			return null;
 		}
 		catch (EpmdException ex) {

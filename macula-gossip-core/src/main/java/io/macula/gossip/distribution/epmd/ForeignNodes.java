@@ -30,12 +30,19 @@ final class ForeignNodes {
 
 	private int warnings;
 
+	private boolean used;
+
 	ForeignNodes(int port) {
 		this.port = port;
 	}
 
 	void registered(String name) {
 		this.names.add(name);
+		if (!this.used) {
+			this.used = true;
+			logger.info("This node serves EPMD, Erlang's port mapper, on TCP port %d, and the Erlang node '%s' uses it."
+				.formatted(this.port, LogText.sanitize(name)));
+		}
 	}
 
 	void unregistered(String name) {

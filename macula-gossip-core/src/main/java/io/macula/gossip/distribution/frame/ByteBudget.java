@@ -99,7 +99,8 @@ public final class ByteBudget {
 		}
 
 		/**
-		 * Reserve more bytes, waiting for space if necessary.
+		 * Reserve more bytes, waiting for space if necessary. Beyond an account's first
+		 * bytes, it leaves a quarter of the limit to those that cannot wait.
 		 * @param more the number of bytes
 		 * @param nanos the maximum wait, in nanoseconds
 		 * @param open whether to keep waiting; checked again after {@link #wakeUp()}
@@ -110,10 +111,10 @@ public final class ByteBudget {
 			budget.lock.lockInterruptibly();
 			try {
 				long left = nanos;
-				while (!fits(more) && left > 0 && open.getAsBoolean()) {
+				while (!fitsWithSpare(more) && left > 0 && open.getAsBoolean()) {
 					left = budget.released.awaitNanos(left);
 				}
-				return fits(more) && add(more);
+				return fitsWithSpare(more) && add(more);
 			}
 			finally {
 				budget.lock.unlock();
@@ -164,6 +165,10 @@ public final class ByteBudget {
 
 		private boolean fits(long more) {
 			return ByteBudget.this.held + this.bytes + more <= ByteBudget.this.limit;
+		}
+
+		private boolean fitsWithSpare(long more) {
+			return fits((this.bytes > 0) ? more + ByteBudget.this.limit / 4 : more);
 		}
 
 		private boolean add(long more) {

@@ -150,6 +150,13 @@ public final class FrameWriter {
 	}
 
 	/**
+	 * Queue a tick, which a JVM node answers, unless other frames are queued.
+	 */
+	public void tick() {
+		this.frames.offerIfEmpty(TICK);
+	}
+
+	/**
 	 * Queue a tick if nothing has been written for too long.
 	 */
 	public void tickIfDue() {

@@ -27,6 +27,8 @@ public final class IdleTimeoutInput extends FilterInputStream {
 
 	private final Runnable afterRead;
 
+	private volatile boolean reading;
+
 	/**
 	 * Create an input stream.
 	 * @param input the stream to read
@@ -67,7 +69,7 @@ public final class IdleTimeoutInput extends FilterInputStream {
 	public int read(byte[] bytes, int offset, int length) throws IOException {
 		for (int timeouts = 1;; timeouts++) {
 			try {
-				int read = super.read(bytes, offset, length);
+				int read = readOnce(bytes, offset, length);
 				if (read > 0) {
 					this.onData.run();
 				}
@@ -81,6 +83,23 @@ public final class IdleTimeoutInput extends FilterInputStream {
 				}
 			}
 		}
+	}
+
+	private int readOnce(byte[] bytes, int offset, int length) throws IOException {
+		this.reading = true;
+		try {
+			return super.read(bytes, offset, length);
+		}
+		finally {
+			this.reading = false;
+		}
+	}
+
+	/**
+	 * Return whether a thread is waiting for data. Any thread may call this.
+	 */
+	public boolean isReading() {
+		return this.reading;
 	}
 
 }

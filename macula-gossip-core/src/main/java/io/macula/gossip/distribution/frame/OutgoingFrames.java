@@ -124,12 +124,16 @@ public final class OutgoingFrames {
 	}
 
 	/**
-	 * Queue a data frame, waiting for space if necessary.
+	 * Queue a data frame, waiting for space if necessary. A sender that can wait fills
+	 * only half of the queue, and leaves the rest to those that cannot.
 	 * @param frame the frame
 	 * @param nanos how long to wait, in nanoseconds
 	 * @return {@code false} if the queue is closed or no space became free in time
 	 */
 	public boolean offer(byte[] frame, long nanos) throws InterruptedException {
+		if (nanos <= 0) {
+			return offer(frame);
+		}
 		long begin = System.nanoTime();
 		while (awaitRoom(frame, nanos - (System.nanoTime() - begin))) {
 			// Reserve shared memory only once this queue has space, so that other links
@@ -148,10 +152,10 @@ public final class OutgoingFrames {
 		this.lock.lockInterruptibly();
 		try {
 			long left = nanos;
-			while (!this.closed && !hasRoom(frame) && left > 0) {
+			while (!this.closed && !hasSpareRoom(frame) && left > 0) {
 				left = this.room.awaitNanos(left);
 			}
-			return !this.closed && hasRoom(frame);
+			return !this.closed && hasSpareRoom(frame);
 		}
 		finally {
 			this.lock.unlock();
@@ -159,7 +163,7 @@ public final class OutgoingFrames {
 	}
 
 	private boolean addReserved(byte[] frame) {
-		boolean added = locked(() -> !this.closed && hasRoom(frame) && add(this.data, frame));
+		boolean added = locked(() -> !this.closed && hasSpareRoom(frame) && add(this.data, frame));
 		if (!added) {
 			this.memory.release(cost(frame));
 		}
@@ -242,6 +246,11 @@ public final class OutgoingFrames {
 
 	private boolean hasRoom(byte[] frame) {
 		return this.data.size() < this.maxFrames && this.bytes + cost(frame) <= this.maxBytes;
+	}
+
+	private boolean hasSpareRoom(byte[] frame) {
+		boolean half = this.data.size() < this.maxFrames / 2 && this.bytes + cost(frame) <= this.maxBytes / 2;
+		return half || (this.data.isEmpty() && this.current == null && hasRoom(frame));
 	}
 
 	private boolean add(Queue<byte[]> queue, byte[] frame) {

@@ -59,6 +59,11 @@ public final class Link {
 	 */
 	private static final Duration READ_AFTER_FAILED_WRITE = Duration.ofSeconds(1);
 
+	/**
+	 * A node that only receives must tick before the sender takes the link as stalled.
+	 */
+	private static final long MAX_TICK_AFTER_NANOS = TimeUnit.SECONDS.toNanos(4);
+
 	private final HandshakeNode peer;
 
 	private final Cookie cookie;
@@ -76,6 +81,8 @@ public final class Link {
 	private final ProgressTrackingOutput output;
 
 	private final FrameWriter writer;
+
+	private final IdleTimeoutInput input;
 
 	private final IncomingFrames incoming;
 
@@ -122,11 +129,12 @@ public final class Link {
 		this.output = new ProgressTrackingOutput(connection.output(), quarter, this::onActivity);
 		// The reader checks at least once per quarter, so ticks are at most 1.5 quarters
 		// apart
-		this.writer = new FrameWriter(this.outgoing, this.output, quarter / 2, peer.supportsFragments());
-		this.incoming = new IncomingFrames(
-				new IdleTimeoutInput(connection.input(), this::onReceived, this::checkProgress),
-				this.limits.frameBytes(), this.tickTime, receiver.memory().incoming(),
-				(beginning, reason) -> receiver.dropped(this, beginning, reason), peer.supportsFragments());
+		this.writer = new FrameWriter(this.outgoing, this.output, Math.min(quarter / 2, MAX_TICK_AFTER_NANOS),
+				peer.supportsFragments());
+		this.input = new IdleTimeoutInput(connection.input(), this::onReceived, this::checkProgress);
+		this.incoming = new IncomingFrames(this.input, this.limits.frameBytes(), this.tickTime,
+				receiver.memory().incoming(), (beginning, reason) -> receiver.dropped(this, beginning, reason),
+				peer.supportsFragments());
 	}
 
 	public HandshakeNode peer() {
@@ -302,6 +310,16 @@ public final class Link {
 	 */
 	public Duration silence() {
 		return Duration.ofNanos(System.nanoTime() - this.receivedAt);
+	}
+
+	/**
+	 * Send a tick.
+	 * @return whether an answer would be read. The reader may be waiting for memory.
+	 */
+	public boolean tick() {
+		this.writer.tick();
+		startWriter();
+		return this.input.isReading();
 	}
 
 	private void onReceived() {

@@ -271,6 +271,12 @@ public final class DistributionNode implements LinkLayer {
 		return (link != null) ? link.silence() : Duration.ZERO;
 	}
 
+	@Override
+	public boolean tick(NodeName node) {
+		Link link = this.table.link(node);
+		return link != null && link.tick();
+	}
+
 	/**
 	 * Send a message to a registered process. As in Erlang, the sender does not learn
 	 * whether the message arrived or the process exists.

@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import io.macula.gossip.CallException;
 import io.macula.gossip.CallException.Reason;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.NodeStoppingException;
 import io.macula.gossip.distribution.ResponseReader;
 import io.macula.gossip.distribution.frame.Frames;
 import io.macula.gossip.distribution.frame.GenCall;
@@ -363,7 +364,12 @@ public final class Calls {
 				call.fail(Reason.HANDLER_FAILED, "the handler failed; see the remote node's log");
 			}
 			else {
-				call.fail(Reason.PROCESS_ENDED, "the remote process exited: " + reason.toString(REASON_LENGTH));
+				CallException failure = exception(Reason.PROCESS_ENDED, call.name(), link.name(),
+						"the remote process exited: " + reason.toString(REASON_LENGTH));
+				boolean stopping = reason.equals(Delivery.SHUTDOWN) && link.peer().sendsMetadata();
+				call.reply()
+					.completeExceptionally(stopping ? new CallException(Reason.PROCESS_ENDED,
+							String.valueOf(failure.getMessage()), new NodeStoppingException()) : failure);
 			}
 		}
 	}

@@ -43,7 +43,7 @@ public final class Delivery {
 	/**
 	 * The exit reason when the handler has stopped, as for an orderly shutdown in OTP.
 	 */
-	private static final AtomTerm SHUTDOWN = AtomTerm.of("shutdown");
+	static final AtomTerm SHUTDOWN = AtomTerm.of("shutdown");
 
 	private final Identifiers identifiers;
 

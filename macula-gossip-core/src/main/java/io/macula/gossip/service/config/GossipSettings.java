@@ -130,7 +130,7 @@ public record GossipSettings(String cluster, boolean autoStartup, @Nullable Node
 
 	private boolean expectsBeamNodes(CookieChoice cookies) {
 		return cookies.isExplicit() || !this.links.getAcceptedCookies().isEmpty() || !this.erlangNodes.isEmpty()
-				|| this.phoenix || this.protocol == Protocol.LIBCLUSTER || !this.links.isHidden();
+				|| this.phoenix || this.protocol != Protocol.MACULA || !this.links.isHidden();
 	}
 
 }

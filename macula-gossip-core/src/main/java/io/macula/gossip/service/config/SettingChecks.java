@@ -4,11 +4,13 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.Encryption;
@@ -19,6 +21,7 @@ import io.macula.gossip.LinkSettings;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.Protocol;
 import io.macula.gossip.announcement.AnnouncementFormat;
+import io.macula.gossip.announcement.AuthenticatedGossipFormat;
 import io.macula.gossip.announcement.LibclusterFormat;
 import io.macula.gossip.announcement.MaculaFormat;
 import io.macula.gossip.announcement.Secret;
@@ -31,6 +34,8 @@ import io.macula.gossip.net.IpNetwork;
 import io.macula.gossip.service.peers.FixedPeers;
 import io.macula.gossip.service.peers.PeerAddress;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.StringUtils;
 
 /**
  * Validates the builder's options and converts them to settings. An invalid value causes
@@ -186,24 +191,35 @@ public final class SettingChecks {
 		return Secret.of(text);
 	}
 
-	public static AnnouncementFormat format(Protocol protocol, List<Secret> secrets, int cacheSize) {
+	public static AnnouncementFormat format(Protocol protocol, List<Secret> secrets, LinkSettings links, int cacheSize,
+			Clock clock) {
 		return switch (protocol) {
 			case MACULA -> new MaculaFormat(secrets, cacheSize);
 			case LIBCLUSTER -> new LibclusterFormat(secrets, cacheSize);
+			case LIBCLUSTER_AUTHENTICATED ->
+				new AuthenticatedGossipFormat(secrets.isEmpty() ? cookiesAsSecrets(links) : secrets, clock);
 		};
+	}
+
+	private static List<Secret> cookiesAsSecrets(LinkSettings links) {
+		String variable = CookieChoice.variableIn(System::getenv);
+		String cookie = (links.getCookie() != null || variable == null) ? links.getCookie() : System.getenv(variable);
+		require(StringUtils.hasLength(cookie), "protocol", "The protocol libcluster-authenticated needs a key.",
+				"Set macula.gossip.secret to the strategy's secret. If it has none, set macula.gossip.distribution.cookie.");
+		return Stream.concat(Stream.ofNullable(cookie), links.getAcceptedCookies().stream()).map(Secret::of).toList();
 	}
 
 	public static MembershipSettings membership(ConnectionMode mode, Duration interval,
 			FailureDetectionSettings settings, Protocol protocol, int maxNodes, boolean authenticated) {
 		MembershipSettings checked = new MembershipSettings(mode, interval,
 				failureDetection(interval, protocol, settings), maxNodes);
-		// libcluster's ciphertext can be modified without knowing the key
-		return (authenticated && protocol == Protocol.MACULA) ? checked : checked.withSourceQuota();
+		// The ciphertext of libcluster's Gossip can be modified without knowing the key
+		return (authenticated && protocol != Protocol.LIBCLUSTER) ? checked : checked.withSourceQuota();
 	}
 
 	private static FailureDetection failureDetection(Duration interval, Protocol protocol,
 			FailureDetectionSettings settings) {
-		boolean random = protocol == Protocol.LIBCLUSTER && interval.compareTo(LIBCLUSTER_LONGEST_INTERVAL) < 0;
+		boolean random = protocol != Protocol.MACULA && interval.compareTo(LIBCLUSTER_LONGEST_INTERVAL) < 0;
 		FailureDetection defaults = FailureDetection.forInterval(random ? LIBCLUSTER_LONGEST_INTERVAL : interval);
 		Duration suspect = Objects.requireNonNullElse(settings.getSuspectAfter(), defaults.suspectAfter());
 		Duration down = Objects.requireNonNullElse(settings.getDownAfter(), defaults.downAfter());

@@ -169,7 +169,7 @@ public final class Departures {
 
 	/**
 	 * Explain why a node went down, or return nothing if it has announced itself since.
-	 * Refusals from its address come first, because it may have restarted with a wrong
+	 * Refusals from its address follow, because it may have restarted with a wrong
 	 * setting.
 	 * @param node the node
 	 * @param member its entry in the table, if it still has one
@@ -188,8 +188,12 @@ public final class Departures {
 				sentences.add(Explanation.describe(refusal));
 			}
 		}
-		sentences.add(describe(departure, at, sentences.isEmpty() ? "has not announced itself since"
-				: "no announcement of it has been accepted since"));
+		boolean refused = !sentences.isEmpty();
+		if (refused) {
+			sentences.add("That sender may be another process on its host.");
+		}
+		sentences.add(0, describe(departure, at,
+				refused ? "no announcement of it has been accepted since" : "has not announced itself since"));
 		return sentences;
 	}
 

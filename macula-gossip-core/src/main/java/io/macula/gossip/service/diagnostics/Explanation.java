@@ -4,7 +4,9 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -38,9 +40,13 @@ public final class Explanation {
 	/** Whether this node has peers and runs in Kubernetes. */
 	private final boolean inPod;
 
+	private final List<GossipNode> nodes;
+
 	private final List<String> sentences = new ArrayList<>();
 
-	private Explanation(NodeName name, GossipStatus status, Predicate<GossipRefusal> current, boolean inPod) {
+	private Explanation(NodeName name, GossipStatus status, Predicate<GossipRefusal> current, boolean inPod,
+			List<GossipNode> nodes) {
+		this.nodes = nodes;
 		this.name = name;
 		this.status = status;
 		this.current = current;
@@ -48,8 +54,8 @@ public final class Explanation {
 	}
 
 	public static List<String> of(NodeName name, @Nullable NodeName self, @Nullable GossipNode node,
-			GossipStatus status, Predicate<GossipRefusal> current, boolean inPod) {
-		Explanation explanation = new Explanation(name, status, current, inPod);
+			GossipStatus status, Predicate<GossipRefusal> current, boolean inPod, List<GossipNode> nodes) {
+		Explanation explanation = new Explanation(name, status, current, inPod, nodes);
 		explanation.explain(self, node);
 		return List.copyOf(explanation.sentences);
 	}
@@ -79,7 +85,7 @@ public final class Explanation {
 		else if (node != null) {
 			explain(node);
 		}
-		else {
+		else if (!explainReplacement()) {
 			explainSilence();
 		}
 	}
@@ -99,6 +105,28 @@ public final class Explanation {
 					node.address().getHostAddress(),
 					(error != null) ? error : "the connection attempt has not finished");
 		}
+	}
+
+	/**
+	 * A generated name changes when its node is restarted with the right setting.
+	 */
+	private boolean explainReplacement() {
+		InetAddress host = IpLiteral.parse(this.name.host());
+		GossipRefusal last = this.status.refusals()
+			.stream()
+			.filter((refusal) -> refusal.source().equals(host) && refusal.reason() != AnnouncementResult.CONFLICT)
+			.max(Comparator.comparing(GossipRefusal::lastAt))
+			.orElse(null);
+		for (GossipNode node : this.nodes) {
+			Instant joined = node.connectedAt();
+			if (last != null && joined != null && node.address().equals(host) && joined.isAfter(last.lastAt())) {
+				add("Its address was refused earlier, and %s has since joined from there, at %s. A generated name changes with each start.",
+						node.name(), joined);
+				this.sentences.add(describe(last));
+				return true;
+			}
+		}
+		return false;
 	}
 
 	private void explainSilence() {

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.Protocol;
+import io.macula.gossip.announcement.AuthenticatedGossipFormat;
 import io.macula.gossip.announcement.ChallengeFormat;
 import io.macula.gossip.announcement.MaculaFormat;
 import io.macula.gossip.multicast.GroupChannel.Arrival;
@@ -26,6 +27,18 @@ public enum RefusalCause {
 	/** With a secret, libcluster's format takes any other datagram as forged. */
 	PROTOCOL(RateLimitedLog.Kind.PROTOCOL,
 			"the announcement is in the macula format, but this node uses libcluster's. If the sender belongs to this cluster, set the same macula.gossip.protocol on both nodes."),
+
+	/** Its ciphertext would otherwise count as that of another secret. */
+	AUTHENTICATED_GOSSIP(RateLimitedLog.Kind.PROTOCOL,
+			"the announcement is from libcluster's AuthenticatedGossip strategy. If the sender belongs to this cluster, set macula.gossip.protocol=libcluster-authenticated."),
+
+	/** That strategy falls back on the cookie. */
+	SEAL(RateLimitedLog.Kind.FORGED,
+			"the announcement was sealed with a different key. If the sender belongs to this cluster, give both nodes the same secret, or no secret and the same cookie."),
+
+	/** That strategy dates each announcement. */
+	CLOCK(RateLimitedLog.Kind.STALE,
+			"the announcement's time is more than 30 s from this node's clock. Likely causes: 1) the clocks differ: synchronize them; 2) it was recorded and replayed."),
 
 	/** Another node is unlikely to have this node's generated name. */
 	NAT(RateLimitedLog.Kind.CONFLICT,
@@ -70,6 +83,9 @@ public enum RefusalCause {
 			}
 			return (settings.nodeName() != null) ? NAME_OR_NAT : NAT;
 		}
+		if (AuthenticatedGossipFormat.hasPrefix(datagram.array(), datagram.position())) {
+			return ofSealed(result, settings.protocol());
+		}
 		if (result != AnnouncementResult.FORGED && result != AnnouncementResult.FOREIGN) {
 			return null;
 		}
@@ -78,6 +94,17 @@ public enum RefusalCause {
 		}
 		return (settings.protocol() == Protocol.LIBCLUSTER
 				&& MaculaFormat.hasPrefix(datagram.array(), datagram.position())) ? PROTOCOL : null;
+	}
+
+	private static @Nullable RefusalCause ofSealed(AnnouncementResult result, Protocol protocol) {
+		if (protocol != Protocol.LIBCLUSTER_AUTHENTICATED) {
+			return AUTHENTICATED_GOSSIP;
+		}
+		return switch (result) {
+			case FORGED -> SEAL;
+			case STALE -> CLOCK;
+			default -> null;
+		};
 	}
 
 }

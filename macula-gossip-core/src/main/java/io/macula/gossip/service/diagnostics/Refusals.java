@@ -88,7 +88,7 @@ public final class Refusals {
 		if (kind != null) {
 			this.warnings.defer((cause != null) ? cause.kind() : kind, line);
 		}
-		else if (result == AnnouncementResult.FOREIGN && (cause == null || cause == RefusalCause.PROTOCOL)
+		else if (result == AnnouncementResult.FOREIGN && (cause == null || cause.kind() == RateLimitedLog.Kind.PROTOCOL)
 				&& count >= PERSISTENT && this.foreignNoticed.compareAndSet(false, true)) {
 			this.notice.set(line.get());
 		}
@@ -137,6 +137,7 @@ public final class Refusals {
 			case MALFORMED -> AnnouncementResult.MALFORMED;
 			case UNSIGNED -> AnnouncementResult.UNSIGNED;
 			case FORGED -> AnnouncementResult.FORGED;
+			case STALE, REPEATED -> AnnouncementResult.STALE;
 		};
 	}
 

@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 
+import io.macula.gossip.CallAllSupport;
 import io.macula.gossip.CallException;
-import io.macula.gossip.DelayedCallThreads;
 import io.macula.gossip.GossipMessageHandler;
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.MessageStatistics;
@@ -26,6 +26,7 @@ import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.etf.TupleTerm;
 import io.macula.gossip.message.MessageCodec;
 import io.macula.gossip.message.MessageObserver;
+import io.macula.gossip.support.Departure;
 import io.macula.gossip.support.ProcessDirectory;
 import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.support.logging.LogText;
@@ -37,7 +38,7 @@ import org.springframework.core.ParameterizedTypeReference;
  * Sends messages over the links of the current session, and keeps handlers registered
  * across sessions. Thread-safe.
  */
-public final class Messenger implements GossipMessenger, ProcessDirectory, DelayedCallThreads {
+public final class Messenger implements GossipMessenger, ProcessDirectory, CallAllSupport {
 
 	private final String cluster;
 
@@ -81,6 +82,11 @@ public final class Messenger implements GossipMessenger, ProcessDirectory, Delay
 	@Override
 	public Executor delayedCallExecutor() {
 		return this.delayedCalls;
+	}
+
+	@Override
+	public boolean hasLeft(NodeName node) {
+		return this.internals.departureOf(node).cause() == Departure.Cause.LEAVE_MESSAGE;
 	}
 
 	@Override

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.distribution.LinkLayer;
+import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.membership.Member;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects links that deliver nothing although the node's announcements arrive, as on a
  * path that drops large packets. Only the receiving end can see that, so it notifies the
- * other end. Thread-safe.
+ * other end. It closes such a link to a JVM node. Thread-safe.
  */
 final class StalledLinks {
 
@@ -32,7 +33,7 @@ final class StalledLinks {
 	private static final Duration BEFORE_METADATA = Duration.ofSeconds(10);
 
 	private static final String CAUSES = "Likely causes: 1) the path drops large packets: lower the MTU of the interface on both hosts, or clamp the TCP MSS; "
-			+ "2) a firewall or proxy dropped the connection: lower macula.gossip.distribution.tick-time";
+			+ "2) a firewall or proxy drops the connection's packets: allow TCP between the hosts";
 
 	private final GossipSettings settings;
 
@@ -42,12 +43,15 @@ final class StalledLinks {
 
 	private final Map<NodeName, Stall> stalls = new ConcurrentHashMap<>();
 
+	private final LinkProbes probes;
+
 	private Set<NodeName> suspects = Set.of();
 
 	StalledLinks(GossipSettings settings, LinkLayer node, RateLimitedLog warnings) {
 		this.settings = settings;
 		this.node = node;
 		this.warnings = warnings;
+		this.probes = new LinkProbes(node, settings.membership().limits().probeTimeout());
 		node.register(ReservedNames.STALLED, (message) -> {
 			if (AtomTerm.TRUE.equals(message.body())) {
 				stalled(message.node(),
@@ -83,7 +87,16 @@ final class StalledLinks {
 			Stall stall = this.stalls.get(name);
 			boolean up = member.state() != NodeState.DISCOVERED;
 			Duration silence = this.node.silence(name);
-			if (silence.compareTo(limit(up)) < 0) {
+			LinkProbes.Stage stage = (up && isJvm(name)) ? this.probes.review(member, silence, now)
+					: LinkProbes.Stage.WORKING;
+			if (stage == LinkProbes.Stage.FAILED) {
+				this.node.disconnect(name, "its link delivered nothing for %d s, although its announcements arrive"
+					.formatted(silence.toSeconds()));
+			}
+			else if (stage == LinkProbes.Stage.STALLED) {
+				stalledInbound(name, silence, up);
+			}
+			else if (silence.compareTo(limit(up)) < 0) {
 				if (stall != null && up && isOver(stall, now)) {
 					this.stalls.remove(name);
 					this.node.sendState(name, ReservedNames.STALLED, AtomTerm.FALSE);
@@ -92,17 +105,31 @@ final class StalledLinks {
 			else if (now - member.lastHeardAt() < this.settings.membership().limits().downAfter().toNanos()) {
 				silent.add(name);
 				// Twice in a row, because this process may just have been paused
-				if (this.suspects.contains(name) && (stall == null || stall.closedAt() != null)) {
-					stalled(name, new Stall(
-							"the link was established, but has received no data for %d s although the node's announcements arrive. %s"
-								.formatted(silence.toSeconds(), CAUSES),
-							true, !up, null));
-					this.node.sendState(name, ReservedNames.STALLED, AtomTerm.TRUE);
+				if (this.suspects.contains(name)) {
+					stalledInbound(name, silence, up);
 				}
 			}
 		}
 		this.suspects = silent;
-		this.stalls.keySet().retainAll(members.stream().map(Member::name).collect(Collectors.toSet()));
+		Set<NodeName> names = members.stream().map(Member::name).collect(Collectors.toSet());
+		this.stalls.keySet().retainAll(names);
+		this.probes.retain(names);
+	}
+
+	private boolean isJvm(NodeName name) {
+		NodeLink link = this.node.link(name);
+		return link != null && link.sendsMetadata();
+	}
+
+	private void stalledInbound(NodeName name, Duration silence, boolean up) {
+		Stall stall = this.stalls.get(name);
+		if (stall == null || stall.closedAt() != null) {
+			stalled(name, new Stall(
+					"the link was established, but has received no data for %d s although the node's announcements arrive. %s"
+						.formatted(silence.toSeconds(), CAUSES),
+					true, !up, null));
+			this.node.sendState(name, ReservedNames.STALLED, AtomTerm.TRUE);
+		}
 	}
 
 	/**

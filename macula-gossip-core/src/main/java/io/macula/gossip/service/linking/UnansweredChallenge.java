@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 
 import io.macula.gossip.NodeName;
+import io.macula.gossip.Protocol;
 import io.macula.gossip.membership.Member;
 import io.macula.gossip.net.LikelyCauses;
 import io.macula.gossip.service.config.GossipSettings;
@@ -42,6 +43,11 @@ final class UnansweredChallenge {
 				? "it has another cookie: set the same macula.gossip.distribution.cookie"
 				: "it has another cookie or secret: set the same macula.gossip.distribution.cookie and macula.gossip.secret");
 		causes.add(beamCause(member.name()));
+		if (this.settings.protocol() == Protocol.MACULA && this.settings.nodeName() == null
+				&& this.settings.authenticated() && Objects.requireNonNull(this.settings.cookies()).isExplicit()) {
+			causes.add(
+					"it is a macula node that has reached its limit of 1,024 new names: restart it and set a fixed macula.gossip.node-name, or list it in macula.gossip.erlang-nodes");
+		}
 		return "it did not answer the UDP challenge and has not connected to this node. "
 				+ LikelyCauses.ofSilence(linkedBefore, causes);
 	}

@@ -34,6 +34,8 @@ public final class Peers {
 
 	private final LearnedPeers learned;
 
+	private final SilentPeers silent = new SilentPeers();
+
 	private final Map<InetSocketAddress, String> failures = new ConcurrentHashMap<>();
 
 	private volatile Predicate<InetSocketAddress> isSelf = (peer) -> false;
@@ -141,6 +143,9 @@ public final class Peers {
 	 */
 	public void answered(NodeName node, InetSocketAddress source, long now) {
 		this.senders.answered(node, source, now);
+		if (sourcedTargets().contains(source)) {
+			this.silent.answered(node, source);
+		}
 	}
 
 	/**
@@ -159,6 +164,19 @@ public final class Peers {
 	 */
 	public Set<InetAddress> configuredAddresses() {
 		return sourcedTargets().stream().map(InetSocketAddress::getAddress).collect(Collectors.toSet());
+	}
+
+	/**
+	 * Return the configured peers other than this node.
+	 */
+	public Set<InetSocketAddress> configured() {
+		Set<InetSocketAddress> targets = sourcedTargets();
+		targets.removeIf(this.isSelf);
+		return targets;
+	}
+
+	public SilentPeers silent() {
+		return this.silent;
 	}
 
 	public LearnedPeers learned() {

@@ -85,6 +85,10 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 			this.outage.multicastReceived(source.getAddress());
 		}
 		Decoded decoded = this.decoder.decode(datagram.array(), datagram.position());
+		if (decoded == Decoded.Refusal.REPEATED) {
+			// A datagram can also arrive on two interfaces
+			return;
+		}
 		AnnouncementResult result = (decoded instanceof Decoded.Refusal refusal) ? refused(refusal, datagram, source)
 				: handle(decoded, source, arrival, origin);
 		this.diagnosis.received(result, RefusalCause.of(result, datagram, arrival, this.settings, this.peers.isInPod()),
@@ -176,6 +180,7 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 			return AnnouncementResult.FULL;
 		}
 		this.peers.heardFrom(source.getAddress());
+		this.peers.silent().announced(announcement.node(), source.getAddress());
 		this.outage.announced(announcement.node(), source.getAddress(), arrival == Arrival.GROUP,
 				this.settings.transport().nanoTime());
 		if (arrival == Arrival.UNICAST && outcome != AnnouncementOutcome.LEFT) {

@@ -3,12 +3,15 @@ package io.macula.gossip.service.runtime;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ClosedChannelException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import io.macula.gossip.AnnouncementResult;
 import io.macula.gossip.NodeName;
@@ -28,6 +31,10 @@ import org.jspecify.annotations.Nullable;
  * on each interface and to each peer. Thread-safe.
  */
 final class Announcer {
+
+	private static final Duration MIN_SILENCE = Duration.ofSeconds(5);
+
+	private static final int SILENT_INTERVALS = 3;
 
 	private final AnnouncementChannel channel;
 
@@ -52,6 +59,10 @@ final class Announcer {
 	private final Runnable pollNetwork;
 
 	private final Object monitor = new Object();
+
+	private final long silenceNanos;
+
+	private long renewedAt;
 
 	private boolean left;
 
@@ -79,6 +90,8 @@ final class Announcer {
 		this.diagnosis = diagnosis;
 		this.reporting = reporting;
 		this.pollNetwork = pollNetwork;
+		this.silenceNanos = Math.max(MIN_SILENCE.toNanos(), SILENT_INTERVALS * settings.interval().toNanos());
+		this.renewedAt = this.transport.nanoTime();
 	}
 
 	/**
@@ -86,7 +99,26 @@ final class Announcer {
 	 */
 	void announce() {
 		this.peers.refresh();
-		send(this.format.announcement(this.self, this.linkPort.getAsInt()), false);
+		renewSourcePort();
+		int port = this.linkPort.getAsInt();
+		send(this.format.forEachDestination(this.self, port), false);
+	}
+
+	private void renewSourcePort() {
+		long now = this.transport.nanoTime();
+		synchronized (this.monitor) {
+			if (this.left || now - this.renewedAt < this.silenceNanos) {
+				return;
+			}
+			this.renewedAt = now;
+		}
+		Set<InetSocketAddress> configured = this.peers.configured();
+		try {
+			this.channel.renewSourcePort(configured, this.peers.silent().check(configured));
+		}
+		catch (IOException ex) {
+			// The old port stays until the next check
+		}
 	}
 
 	/**
@@ -98,7 +130,7 @@ final class Announcer {
 		stop();
 		byte[] leaveMessage = this.format.leave(this.self, epochMillis);
 		if (leaveMessage != null) {
-			send(leaveMessage, true);
+			send(() -> leaveMessage, true);
 		}
 	}
 
@@ -112,9 +144,9 @@ final class Announcer {
 		}
 	}
 
-	private void send(byte[] datagram, boolean leaveMessage) {
+	private void send(Supplier<byte[]> datagram, boolean leaveMessage) {
 		for (AnnouncementChannel.Sender sender : this.channel.interfaces()) {
-			String failure = send(() -> sender.send(datagram), this.groupPort, leaveMessage,
+			String failure = send(() -> sender.send(datagram.get()), this.groupPort, leaveMessage,
 					(problem) -> this.diagnosis.sent(sender.binding(), problem));
 			if (failure != null) {
 				this.pollNetwork.run();
@@ -126,7 +158,7 @@ final class Announcer {
 		targets.removeIf(this.isSelf);
 		Map<InetSocketAddress, String> failures = new LinkedHashMap<>();
 		for (InetSocketAddress target : targets) {
-			String failure = send(() -> this.channel.send(target, datagram), target.getPort(), leaveMessage,
+			String failure = send(() -> this.channel.send(target, datagram.get()), target.getPort(), leaveMessage,
 					(problem) -> this.peers.sent(target, problem));
 			if (failure != null) {
 				failures.put(target, failure);

@@ -101,7 +101,7 @@ public final class SessionQueries {
 			return Stream.concat(departure.stream(), status.problems().stream()).toList();
 		}
 		List<String> sentences = new ArrayList<>(Explanation.of(name, self, (member != null) ? current(member) : null,
-				status, this::isCurrent, this.peers.isInPod()));
+				status, this::isCurrent, this.peers.isInPod(), (member != null) ? List.of() : nodes()));
 		sentences.addAll(this.links.rareCauses(name));
 		String unregistered = this.state.diagnosis()
 			.registration()

@@ -5,6 +5,8 @@ import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,6 +34,19 @@ class OutgoingFramesTests {
 		assertThat(frames.poll()).containsExactly(1);
 		assertThat(frames.poll()).containsExactly(2);
 		assertThat(frames.poll()).isNull();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "10, 100000, 100000", "1000, 1000, 100000", "1000, 100000, 2000" })
+	void senderThatCanWaitShouldLeaveRoomForOneThatCannot(int maxFrames, int maxBytes, int shared) throws Exception {
+		OutgoingFrames frames = new OutgoingFrames(maxFrames, maxBytes, new ByteBudget(shared).account(),
+				this.control.account());
+		int queued = 0;
+		while (frames.offer(new byte[50], 1)) {
+			queued++;
+		}
+		assertThat(queued).isGreaterThan(3);
+		assertThat(frames.offer(new byte[100])).isTrue();
 	}
 
 	@Test

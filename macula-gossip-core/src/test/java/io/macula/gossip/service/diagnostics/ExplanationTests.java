@@ -129,17 +129,18 @@ class ExplanationTests {
 	@Test
 	void whenServiceIsNotRunningShouldSaySo() {
 		GossipStatus stopped = GossipStatus.builder(GROUP).running(false).build();
-		assertThat(Explanation.of(NEAR, null, null, stopped, (refusal) -> this.current, false)).singleElement()
+		assertThat(Explanation.of(NEAR, null, null, stopped, (refusal) -> this.current, false, List.of()))
+			.singleElement()
 			.asString()
 			.contains("not running");
 	}
 
 	private List<String> explain(NodeName name) {
-		return Explanation.of(name, SELF, null, status(), (refusal) -> this.current, false);
+		return Explanation.of(name, SELF, null, status(), (refusal) -> this.current, false, List.of());
 	}
 
 	private List<String> explain(GossipNode node) {
-		return Explanation.of(node.name(), SELF, node, status(), (refusal) -> this.current, false);
+		return Explanation.of(node.name(), SELF, node, status(), (refusal) -> this.current, false, List.of());
 	}
 
 	private GossipStatus status() {

@@ -31,6 +31,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.ParameterizedTypeReference;
@@ -42,7 +43,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
  * Tests a call to all instances:
  * <ul>
  * <li>Each trusted instance of the application is in the responses or in the failures,
- * and no other node is.</li>
+ * and no other node is. One that stops in order is no failure.</li>
  * <li>A failure hides no response, and all share one timeout.</li>
  * <li>A node that has not found the others yet, or does not run, gives no result that
  * looks complete.</li>
@@ -88,6 +89,27 @@ class CallAllContractTests {
 		CallResults<Usage> results = await(call);
 		assertThat(results.responses()).containsOnlyKeys(self.getNodeName());
 		assertThat(results.failures()).containsOnlyKeys(crashing.getNodeName());
+	}
+
+	@Test
+	void instanceThatStopsInOrderShouldBeNoFailure() {
+		GossipClusterService self = start(ORDERS, "usage=1");
+		for (int i = 0; i < 3; i++) {
+			ConfigurableApplicationContext other = this.cluster.start(Counter.class, ORDERS, "usage=2");
+			Awaitility.await().until(() -> !self.isJoining());
+			CompletableFuture<Void> stop = CompletableFuture.runAsync(other::close);
+			do {
+				assertThat(await(self.callAll("orders", "usage", "today", Usage.class)).failures()).isEmpty();
+			}
+			while (!stop.isDone() || !self.getConnected().isEmpty());
+		}
+	}
+
+	@Test
+	void primitiveVoidShouldWorkLikeItsWrapper() {
+		GossipClusterService self = start(ORDERS, "usage=none", "macula.gossip.standalone=true");
+		assertThat(await(self.callAll("orders", "usage", "today", void.class)).responses())
+			.containsEntry(self.getNodeName(), null);
 	}
 
 	@ParameterizedTest(name = "decorated: {0}")

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 import io.macula.gossip.NodeName;
 import io.macula.gossip.event.ClusterEvent;
@@ -12,7 +13,9 @@ import io.macula.gossip.event.ClusterEventsMissedEvent;
 import io.macula.gossip.event.EventTarget;
 import io.macula.gossip.test.GossipTestNetwork;
 import io.macula.gossip.test.GossipTestNode;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -119,6 +122,24 @@ class MissedEventContractTests {
 		assertThat(Warnings.in(output)).isEmpty();
 	}
 
+	@Test
+	void startShouldCauseOneReportHoweverManyInstancesPublish() {
+		try (Cluster real = Cluster.onLoopback()) {
+			List<ClusterEventPublisher> senders = Stream
+				.generate(() -> real.start(Shop.class, "spring.application.name=shop"))
+				.limit(3)
+				.map((context) -> context.getBean(ClusterEventPublisher.class))
+				.toList();
+			ApplicationContext joiner = real.start(Shop.class,
+					(context) -> context.registerBean(InitializingBean.class,
+							() -> () -> senders.forEach((events) -> events.publish(new Changed("early")).join())),
+					"spring.application.name=shop");
+			Shop shop = joiner.getBean(Shop.class);
+			Awaitility.await().during(Duration.ofSeconds(1)).until(() -> shop.missed.size() == 1);
+			assertThat(shop.lastReport).contains(shop.missed.get(0).value(), "while this instance was starting");
+		}
+	}
+
 	@ClusterEvent("changed")
 	record Changed(String name) {
 	}
@@ -131,6 +152,8 @@ class MissedEventContractTests {
 
 		final List<NodeName> missed = new CopyOnWriteArrayList<>();
 
+		volatile String lastReport;
+
 		@EventListener
 		void changed(Changed event) {
 			this.changes.add(event);
@@ -138,6 +161,7 @@ class MissedEventContractTests {
 
 		@EventListener
 		void missed(ClusterEventsMissedEvent event) {
+			this.lastReport = event.toString();
 			this.missed.add(event.getSender());
 		}
 

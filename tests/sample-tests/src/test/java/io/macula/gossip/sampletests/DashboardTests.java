@@ -161,6 +161,8 @@ class DashboardTests {
 		this.browser.await(row("berlin@127.0.0.1") + "[data-state='not ready']");
 		assertFilters(Map.of("zone=b", "page", "ZONE=B2", "b2", "zone=", "b2,page", "team=web", "", "team=\"web shop\"",
 				"b2", "ready", "b2,page", "not ready", "berlin", "sample not  rea", "berlin"));
+		assertFilters(Map.of("state=ready", "b2,page", "state=not ready", "berlin", "application=sample zone = b",
+				"page", "application=other", "", "node=b2@127.0.0.1", "b2"));
 	}
 
 	private void assertFilters(Map<String, String> shownByFilter) {

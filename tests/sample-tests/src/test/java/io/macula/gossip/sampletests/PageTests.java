@@ -104,6 +104,11 @@ class PageTests {
 		this.browser.await("#note-text").sendKeys(Keys.ENTER);
 		awaitText("#note-error", "not responding");
 		assertThat(this.browser.await("#note-text").getDomProperty("value")).isEqualTo("Unfinished");
+		this.browser.run("window.mayPost = new Promise((resolve) => { window.release = resolve; })");
+		this.browser.await("#note-text").sendKeys(Keys.ENTER, "Last", Keys.ENTER);
+		this.browser.run("window.release()");
+		awaitText("#note-error", "\"Last\" may have been sent");
+		assertThat(this.browser.await("#note-text").getDomProperty("value")).isIn("Unfinished", "Last");
 	}
 
 	@Test

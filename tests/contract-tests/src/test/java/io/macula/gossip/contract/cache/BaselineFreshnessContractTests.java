@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * keep each other fresh, in each store.
  */
 @Requires(Baseline.class)
-class BaselineFreshnessContractTests {
+public class BaselineFreshnessContractTests {
 
 	private static final List<String> CHANGES = List.of("put", "put", Way.DIRECT_EVICT.name(), Way.CACHE_EVICT.name(),
 			Way.CACHE_EVICT_ALL.name());

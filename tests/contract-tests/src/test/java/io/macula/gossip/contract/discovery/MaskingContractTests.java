@@ -89,6 +89,9 @@ class MaskingContractTests {
 			commit    | 21ad03bf9f86d081884c7d659a2feaa0c55ad015
 			id        | 123e4567-e89b-12d3-a456-426614174000
 			image     | example.org/shop:1.25-alpine
+			image     | shop:latest
+			image     | registry.example.org:5000/shop:stable
+			rack      | '#12'
 			built     | 2026-11-23T10:00:19.567+01:00
 			k8s.pod   | token-service-7d4b9c-x2x9k
 			brokers   | 10.0.0.7:9092,[fd00::7]:9092

@@ -41,9 +41,16 @@ class ExplanationContractTests extends AbstractHostsContract {
 			Awaitility.await()
 				.pollInterval(POLL)
 				.untilAsserted(() -> assertThat(hosts.first().ask("explain app@10.77.0.2"))
-					.startsWith("[Datagrams from 10.77.0.2 were refused")
-					.contains("different secret", "It was stopped normally")
+					.startsWith("[It was stopped normally")
+					.contains("Datagrams from 10.77.0.2 were refused", "different secret", "may be another process")
 					.doesNotContain("has not announced itself"));
+		}), row("a generated name whose secret has been corrected", (hosts) -> {
+			hosts.start(1).start(2, "secret=wrong");
+			Awaitility.await().pollInterval(POLL).until(() -> !hosts.first().ask("refused").equals("[]"));
+			hosts.second().start("secret=hush");
+			hosts.awaitLink();
+			assertThat(hosts.first().ask("explain orders-1@10.77.0.2")).contains("refused earlier", "has since joined")
+				.doesNotContain("No announcement", "firewall");
 		}));
 	}
 

@@ -228,6 +228,11 @@ final class Hosts implements AutoCloseable {
 			.toArray(String[]::new);
 	}
 
+	Hosts killLast() throws InterruptedException {
+		this.applications.remove(this.applications.size() - 1).kill();
+		return this;
+	}
+
 	Host first() {
 		return this.applications.get(0);
 	}

@@ -150,6 +150,13 @@ class KeyContractTests {
 	}
 
 	@ParameterizedTest
+	@ValueSource(strings = { "trust-open-cluster: true", "trust-open-cluster: false", "standalone: true" })
+	void anotherProgramsKeyShouldNotBeRefusedIfTheUserHasChosenWhomToTrust(String choice) throws IOException {
+		this.variables.put("CONSUL_GOSSIP_SECRET", "hush");
+		assertThat(start("macula.gossip." + choice).isRunning()).isTrue();
+	}
+
+	@ParameterizedTest
 	@CsvSource({ "macula.gossip.secret, false", "database-secret, true", "gossip-topic, true" })
 	void fileThatIsBoundOrUnrelatedShouldStart(String name, boolean open) throws IOException {
 		assertThat(start("", keyFile(name)).getStatus().open()).isEqualTo(open);
@@ -172,7 +179,8 @@ class KeyContractTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "shop:\n  secret:hush\n", "shop:\n\u00A0\u00A0secret: hush\n",
 			"macula.gossip.metadata.secret-file: none", "macula.gossip.secure: false", "gossip-secret: ''",
-			"gossip.secret.enabled: false", "logging.level.io.macula.gossip.service.config.CookieChoice: debug",
+			"app.gossip-secret: ${UNSET:}", "gossip.session.cookie-name: sid", "gossip.secret.enabled: false",
+			"logging.level.io.macula.gossip.service.config.CookieChoice: debug",
 			"spring.security.oauth2.client.registration.gossip.client-secret: hush" })
 	void openClusterWithoutSuchEvidenceShouldStart(String yaml) throws IOException {
 		assertThat(start(yaml).isRunning()).isTrue();

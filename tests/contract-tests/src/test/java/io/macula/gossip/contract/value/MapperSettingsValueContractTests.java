@@ -29,6 +29,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.ValueDeserializer;
@@ -91,9 +95,14 @@ class MapperSettingsValueContractTests {
 	void everyValueShouldTravelToAndFromTheBaseline(String settings) {
 		Converter current = current(settings);
 		Converter old = Converter.of(this.baseline, mapper(settings));
-		values(settings).forEach((value) -> {
-			assertThat(List.of(current.send(value, old), old.send(value, current))).containsOnly(ValueDump.of(value));
-		});
+		values(settings).forEach((value) -> assertThat(List.of(current.send(value, old), old.send(value, current)))
+			.containsOnly(ValueDump.of(value)));
+	}
+
+	@ParameterizedTest(name = "{0}")
+	@MethodSource("streamSettings")
+	void everyValueShouldArriveEqualWhateverTheGeneratorAndParserDo(String settings) {
+		everyValueShouldArriveEqual(settings);
 	}
 
 	@ParameterizedTest
@@ -172,6 +181,17 @@ class MapperSettingsValueContractTests {
 		return settings.stream().map((each) -> each.isEmpty() ? ";" : each);
 	}
 
+	Stream<String> streamSettings() {
+		List<String> settings = new ArrayList<>();
+		if (JACKSON_2) {
+			Jackson2Features.addStreamsTo(settings, (ObjectMapper) mapper(""));
+		}
+		else {
+			Jackson3Features.addStreamsTo(settings, (JsonMapper) mapper(""));
+		}
+		return settings.stream().flatMap((each) -> Stream.of(each, each + ";date-format=yyyyMMddHHmmss"));
+	}
+
 	private static <F extends Enum<F>> void toggle(List<String> settings, String prefix, F[] features,
 			Predicate<F> enabled) {
 		Stream.of(features).forEach((feature) -> settings.add(prefix + feature + "=" + !enabled.test(feature)));
@@ -223,6 +243,12 @@ class MapperSettingsValueContractTests {
 						}));
 		}
 
+		static void addStreamsTo(List<String> settings, ObjectMapper mapper) {
+			toggle(settings, "generator.", com.fasterxml.jackson.core.JsonGenerator.Feature.values(),
+					mapper::isEnabled);
+			toggle(settings, "parser.", com.fasterxml.jackson.core.JsonParser.Feature.values(), mapper::isEnabled);
+		}
+
 		static void addTo(List<String> settings, ObjectMapper mapper) {
 			toggle(settings, "serialization.", com.fasterxml.jackson.databind.SerializationFeature.values(),
 					mapper::isEnabled);
@@ -245,6 +271,13 @@ class MapperSettingsValueContractTests {
 				}
 
 			})).build();
+		}
+
+		static void addStreamsTo(List<String> settings, JsonMapper mapper) {
+			toggle(settings, "json.write.", JsonWriteFeature.values(), mapper::isEnabled);
+			toggle(settings, "json.read.", JsonReadFeature.values(), mapper::isEnabled);
+			toggle(settings, "write.", StreamWriteFeature.values(), mapper::isEnabled);
+			toggle(settings, "read.", StreamReadFeature.values(), mapper::isEnabled);
 		}
 
 		static void addTo(List<String> settings, JsonMapper mapper) {
