@@ -282,6 +282,10 @@
 									<version>2.12.3</version>
 								</artifactItem>
 								<artifactItem>
+									<groupId>org.springframework</groupId>
+									<artifactId>spring-r2dbc</artifactId>
+								</artifactItem>
+								<artifactItem>
 									<groupId>org.apache.geode</groupId>
 									<artifactId>geode-core</artifactId>
 									<version>1.15.1</version>

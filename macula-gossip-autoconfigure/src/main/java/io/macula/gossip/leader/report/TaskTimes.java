@@ -45,6 +45,11 @@ public final class TaskTimes {
 	/** The tasks that the leader lacked in the last step. */
 	private List<Task> lacked = List.of();
 
+	/** The leader's tasks, and the change of this list, from which those were found. */
+	private @Nullable Set<String> followed;
+
+	private long followedAt;
+
 	/**
 	 * Add or remove a task, and return whether the others have to learn of that.
 	 */
@@ -92,6 +97,11 @@ public final class TaskTimes {
 	 */
 	public void follow(@Nullable Set<String> leader, long wallTime) {
 		this.lacked.forEach((task) -> task.lackedUntil = wallTime);
+		if (leader == this.followed && this.declaredAt == this.followedAt) {
+			return;
+		}
+		this.followed = leader;
+		this.followedAt = this.declaredAt;
 		this.lacked = (leader != null) ? this.tasks.values()
 			.stream()
 			.filter((task) -> !leader.contains(task.name) && !leader.contains(task.sharedName))
@@ -134,8 +144,11 @@ public final class TaskTimes {
 	 */
 	void merge(JobReport report, long wallTime) {
 		long limit = wallTime + MAX_SKEW_MILLIS;
-		report.dueTimes().forEach((name, time) -> {
-			Task task = this.tasks.get(name);
+		Map<String, Long> times = report.dueTimes();
+		times.forEach((name, time) -> {
+			// The sender may have a second bean with the task's method
+			Task task = this.tasks.containsKey(name) ? this.tasks.get(name)
+					: this.tasks.get(new TaskName(name).withoutBean());
 			if (task == null && time <= limit) {
 				keep(name, time);
 			}
@@ -145,21 +158,21 @@ public final class TaskTimes {
 				task.changed();
 			}
 		});
-		if (report.progress() == JobProgress.NONE) {
-			mergeSharedNames(report.dueTimes(), limit);
+		if (!this.tasks.keySet().containsAll(times.keySet())) {
+			mergeSharedNames(times, limit);
 		}
 	}
 
 	/**
-	 * Read for one release: the baseline has one name for a method of several beans. Its
-	 * time stands for all, unless it only passes on that of one.
+	 * An instance with one bean for a method, or of the baseline, has one name for it.
+	 * Its time stands for all beans here, unless it only passes on that of one.
 	 */
 	private void mergeSharedNames(Map<String, Long> times, long limit) {
 		Map<String, Long> known = report(0);
 		for (Task task : this.tasks.values()) {
 			long time = times.getOrDefault(task.sharedName, 0L);
-			if (time <= limit && time > known.getOrDefault(task.sharedName, 0L)) {
-				task.onTheBaseline = time;
+			if (!times.containsKey(task.name) && time <= limit && time > known.getOrDefault(task.sharedName, 0L)) {
+				task.underSharedName = time;
 			}
 		}
 	}
@@ -177,7 +190,7 @@ public final class TaskTimes {
 
 		private long changedAt;
 
-		private long onTheBaseline;
+		private long underSharedName;
 
 		/** The due time of the latest run that has got its thread. */
 		private long runDue;
@@ -233,7 +246,7 @@ public final class TaskTimes {
 		 * Return the last due time that another leader has started.
 		 */
 		public long takenUntil() {
-			return Math.max(this.elsewhere, this.onTheBaseline);
+			return Math.max(this.elsewhere, this.underSharedName);
 		}
 
 		public long accountedUntil() {

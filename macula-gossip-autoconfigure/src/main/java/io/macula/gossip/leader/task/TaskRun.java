@@ -70,6 +70,8 @@ public final class TaskRun {
 	/** When the first call began to wait for the election or the other candidates. */
 	private final AtomicReference<@Nullable Instant> waitingSince = new AtomicReference<>();
 
+	private volatile boolean waitsInTask;
+
 	private volatile boolean called;
 
 	private volatile boolean ended;
@@ -147,10 +149,11 @@ public final class TaskRun {
 
 	/**
 	 * Let the first call wait while the node is joining, so that a start needs no late
-	 * run.
+	 * run. The asynchronous calls of later runs would all start at once with it, and are
+	 * skipped.
 	 */
 	public void awaitFirstElection() {
-		if (this.state == State.NO_CALL && gate().awaitsFirstElection()) {
+		if (this.state == State.NO_CALL && gate().awaitsFirstElection() && !this.task.isWaitedFor()) {
 			beginWait();
 			gate().awaitFirstElection();
 		}
@@ -159,7 +162,8 @@ public final class TaskRun {
 	private void beginWait() {
 		DueTimes dueTimes = this.task.schedule().dueTimes();
 		if (this.waitingSince.compareAndSet(null, (dueTimes != null) ? dueTimes.now() : Instant.EPOCH)) {
-			this.task.waiting(1);
+			this.waitsInTask = this.thread == Thread.currentThread();
+			this.task.waiting(1, this.waitsInTask);
 		}
 	}
 
@@ -226,7 +230,7 @@ public final class TaskRun {
 	private void endWait(String job) {
 		Instant since = this.waitingSince.getAndSet(null);
 		if (since != null) {
-			this.task.waiting(-1);
+			this.task.waiting(-1, this.waitsInTask);
 			if (this.state == State.ADMITTED && this.due != null) {
 				this.task.waited(job, this.due, this, since);
 			}

@@ -56,6 +56,9 @@ public final class TrackedTask {
 	/** The runs whose first call waits. Later ones would all start at once with them. */
 	private int waiting;
 
+	/** Those that have handed that call to another thread. */
+	private int waitingElsewhere;
+
 	private @Nullable TaskRun lastRun;
 
 	private boolean runningLate;
@@ -153,8 +156,13 @@ public final class TrackedTask {
 		this.body.accept(run);
 	}
 
-	synchronized void waiting(int change) {
-		this.waiting += change;
+	synchronized void waiting(int change, boolean inTask) {
+		this.waiting += inTask ? change : 0;
+		this.waitingElsewhere += inTask ? 0 : change;
+	}
+
+	synchronized boolean isWaitedFor() {
+		return this.waitingElsewhere > 0;
 	}
 
 	void waited(String job, Instant due, TaskRun run, Instant since) {

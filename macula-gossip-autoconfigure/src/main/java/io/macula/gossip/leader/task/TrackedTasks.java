@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -25,6 +26,11 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class TrackedTasks {
 
+	/** With more tasks, a step for each run's message would cost their square. */
+	private static final int FEW_TASKS = 32;
+
+	private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
 	private final Supplier<JobGate> gate;
 
 	private final Supplier<TaskLedger> ledger;
@@ -41,6 +47,8 @@ public final class TrackedTasks {
 	/** The runs in progress that have made a call. */
 	private final Set<TaskRun> decided = ConcurrentHashMap.newKeySet();
 
+	private volatile long sweptAt;
+
 	/**
 	 * Create an instance.
 	 * @param awaitsStartUpCall tests whether a job is about to run as a start-up task
@@ -51,6 +59,7 @@ public final class TrackedTasks {
 		this.ledger = SingletonSupplier.of(() -> gate.get().tasks());
 		this.awaitsStartUpCall = awaitsStartUpCall;
 		this.clock = clock;
+		this.sweptAt = clock.getAsLong();
 	}
 
 	/**
@@ -118,7 +127,13 @@ public final class TrackedTasks {
 	 */
 	public void step() {
 		this.decided.forEach(TaskRun::step);
-		removeThoseOver();
+		if (this.triggered.size() <= FEW_TASKS || nanoTime() - this.sweptAt >= SWEEP_NANOS) {
+			this.sweptAt = nanoTime();
+			removeThoseOver();
+		}
+		else if (!gate().leads()) {
+			return;
+		}
 		for (TrackedTask task : owing()) {
 			if (!task.step()) {
 				synchronized (this.owing) {

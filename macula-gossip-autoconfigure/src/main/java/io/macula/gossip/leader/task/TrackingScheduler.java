@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -127,16 +126,8 @@ public final class TrackingScheduler implements TaskScheduler {
 	private TrackedTask add(Runnable body, String when, Schedule schedule) {
 		String description = StringUtils.truncate(LOCAL.matcher(body.toString()).replaceAll(""), MAX_DESCRIPTION);
 		TaskName name = new TaskName(description + " " + when);
-		// A late run is submitted by the election's thread, which has none of this one's
-		// state
-		AtomicReference<@Nullable Runnable> lateRun = new AtomicReference<>();
-		Runnable decorated = TaskAdapters.decorate(this.target, body,
-				() -> Objects.requireNonNull(lateRun.get()).run());
 		return this.tasks.add(sharedBean(body).map(name::ofBean).orElse(name), schedule, (run) -> run.execute(body),
-				(late) -> {
-					lateRun.set(late);
-					return this.target.schedule(TaskAdapters.adapt(body, decorated), Instant.EPOCH);
-				});
+				new RegistrationState(this.target, body)::submit);
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.time.ZonedDateTime;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 import io.macula.gossip.contract.Warnings;
@@ -17,6 +18,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -36,6 +39,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.Assert;
 
@@ -98,6 +102,32 @@ class FailoverContractTests {
 	}
 
 	@Test
+	void lateRunShouldNotWaitForItsOwnDecorator() {
+		crashDuringTheFirstRun(Records.class, OneAtATime.class);
+		Awaitility.await().until(() -> this.second.runs.size() == 2);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void runShouldNotRepeatIfOnlyOneInstanceHasASecondBean(boolean onLeader) {
+		start(Healthy.class);
+		add();
+		ZonedDateTime due = ZonedDateTime.now().plusSeconds(3).withNano(0);
+		ConfigurableApplicationContext leader = this.cluster.awaitLeader();
+		for (ConfigurableApplicationContext instance : this.cluster.instances()) {
+			TestPropertyValues.of("cron=%d %d * * * *".formatted(due.getSecond(), due.getMinute())).applyTo(instance);
+			List<Class<?>> beans = ((instance == leader) == onLeader) ? List.of(Sales.class, Stock.class)
+					: List.of(Sales.class);
+			beans.forEach(new AnnotatedBeanDefinitionReader((GenericApplicationContext) instance)::registerBean);
+			instance.getBeansOfType(Report.class);
+		}
+		Awaitility.await().until(() -> this.first.runs.size() == (onLeader ? 2 : 1));
+		this.cluster.stop(leader);
+		this.cluster.awaitLeader();
+		Awaitility.await().during(Duration.ofSeconds(1)).until(this.second.runs::isEmpty);
+	}
+
+	@Test
 	void whenARunnerFailsTheLaterOnesShouldNotRun(CapturedOutput output) {
 		start(Runners.class);
 		Awaitility.await()
@@ -128,15 +158,15 @@ class FailoverContractTests {
 		assertThat(this.cluster.awaitLeader()).isSameAs(leader);
 	}
 
-	private void crashDuringTheFirstRun(Class<?> tasks) {
-		start(tasks);
+	private void crashDuringTheFirstRun(Class<?>... beans) {
+		start(beans);
 		add();
 		this.first.jobs.close();
 		// Both schedulers have their tasks well before the time
 		ZonedDateTime due = ZonedDateTime.now().plusSeconds(3).withNano(0);
 		for (ConfigurableApplicationContext instance : this.cluster.instances()) {
 			TestPropertyValues.of("cron=%d %d * * * *".formatted(due.getSecond(), due.getMinute())).applyTo(instance);
-			instance.getBean(tasks);
+			instance.getBean(beans[0]);
 		}
 		Awaitility.await()
 			.until(() -> this.first.jobs.isReached() && ZonedDateTime.now().isAfter(due.plusNanos(500_000_000)));
@@ -168,6 +198,25 @@ class FailoverContractTests {
 
 	@EnableAutoConfiguration
 	static class Healthy {
+
+	}
+
+	static class OneAtATime implements TaskDecorator {
+
+		private final Semaphore permit = new Semaphore(1);
+
+		@Override
+		public Runnable decorate(Runnable task) {
+			return () -> {
+				this.permit.acquireUninterruptibly();
+				try {
+					task.run();
+				}
+				finally {
+					this.permit.release();
+				}
+			};
+		}
 
 	}
 

@@ -54,8 +54,9 @@ class LeaderJobTests {
 	void newLeaderShouldRunEachSkippedJobExactlyOnce() {
 		ApplicationContext first = this.cluster.start("orders", Jobs.class, LEADER);
 		awaitRuns(first, "construct", "daily on scheduling-1", "ready", "runner");
+		// The scheduled run waits for the election
 		assertThat(first.getBean(MeterRegistry.class).get("macula.gossip.leader.skipped").functionCounter().count())
-			.isEqualTo(4);
+			.isEqualTo(3);
 
 		ApplicationContext second = this.cluster.start("orders", Jobs.class, LEADER);
 		awaitRuns(second, "construct");

@@ -1,0 +1,69 @@
+package io.macula.gossip.leader.task;
+
+import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadFactory;
+
+import io.macula.gossip.concurrent.IsolatedThreads;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.scheduling.TaskScheduler;
+
+/**
+ * Submits a task's late runs with the thread-local state of its registration. The
+ * scheduler's {@code TaskDecorator} restores that state around the submission, and then
+ * captures it for the run as for any task. Around the run itself it would be nested, and
+ * a decorator that takes a lock would wait for itself. Thread-safe.
+ */
+final class RegistrationState {
+
+	private final TaskScheduler scheduler;
+
+	private final Runnable task;
+
+	private final Runnable submission = this::schedule;
+
+	private final Runnable decorated;
+
+	private final ThreadFactory threads = IsolatedThreads.platform();
+
+	private volatile @Nullable Runnable lateRun;
+
+	RegistrationState(TaskScheduler scheduler, Runnable task) {
+		this.scheduler = scheduler;
+		this.task = task;
+		this.decorated = decorate(scheduler, task, this.submission);
+	}
+
+	private static Runnable decorate(TaskScheduler scheduler, Runnable task, Runnable submission) {
+		try {
+			return TaskAdapters.decorate(scheduler, task, submission);
+		}
+		catch (ClassCastException ex) {
+			// The decorator takes only the scheduler's own futures
+			return submission;
+		}
+	}
+
+	@Nullable Future<?> submit(Runnable lateRun) {
+		this.lateRun = lateRun;
+		if (this.decorated == this.submission) {
+			return schedule();
+		}
+		// The decorator may block, and this is the election's thread
+		FutureTask<Boolean> submitted = new FutureTask<>(this.decorated, true);
+		Thread thread = this.threads.newThread(submitted);
+		thread.setName("gossip-late-run");
+		thread.setDaemon(true);
+		thread.start();
+		return submitted;
+	}
+
+	private @Nullable Future<?> schedule() {
+		return this.scheduler.schedule(TaskAdapters.adapt(this.task, Objects.requireNonNull(this.lateRun)),
+				Instant.EPOCH);
+	}
+
+}
