@@ -508,7 +508,9 @@
 						<exclude>**/beam/StandalonePubSub.java</exclude>
 						<exclude>**/event/BroadcastEventPublisher.java</exclude>
 						<exclude>**/event/EventTypes.java</exclude>
+						<exclude>**/event/HandledEvents.java</exclude>
 						<exclude>**/event/ReactiveEventPublisher.java</exclude>
+						<exclude>**/event/SpringEventSender.java</exclude>
 					</sourceFileExcludes>
 				</configuration>
 			</plugin>

@@ -155,8 +155,9 @@
 						<include>io/macula/gossip/service/*.java</include>
 					</sourceFileIncludes>
 					<sourceFileExcludes>
-						<exclude>**/DelayedCallThreads.java</exclude>
+						<exclude>**/CallAllSupport.java</exclude>
 						<exclude>**/MaskedMetadata.java</exclude>
+						<exclude>**/NodeStoppingException.java</exclude>
 						<exclude>**/service/DistinctClusters.java</exclude>
 						<exclude>**/service/ObservedMessages.java</exclude>
 						<exclude>**/service/ServiceHooks.java</exclude>

@@ -217,8 +217,8 @@ class BeamClusterTests {
 			beam.signal("STOP");
 			ChildProcess.signal("STOP", other.pid());
 			assertNoNodeGoesDownFor(Duration.ofSeconds(3));
-			assertThat(both).as("send() refuses an 8 MB message to each paused node")
-				.noneMatch((node) -> jvm.getMessenger().send(node, "nobody", new byte[8_000_000]));
+			assertThat(both).as("the sends that wait leave room for one that cannot")
+				.allMatch((node) -> jvm.getMessenger().send(node, "nobody", new byte[100_000]));
 			beam.signal("CONT");
 			ChildProcess.signal("CONT", other.pid());
 			assertNoNodeGoesDownFor(Duration.ofSeconds(3));

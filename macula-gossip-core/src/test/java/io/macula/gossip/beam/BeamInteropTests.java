@@ -74,6 +74,7 @@ class BeamInteropTests {
 	static Stream<Arguments> clusters() {
 		return Stream.of(Protocol.values())
 			.flatMap((protocol) -> Stream.of("", "hush")
+				.filter((secret) -> !secret.isEmpty() || protocol != Protocol.LIBCLUSTER_AUTHENTICATED)
 				.flatMap((secret) -> Stream.of(true, false).map((hidden) -> Arguments.of(protocol, secret, hidden))));
 	}
 

@@ -12,6 +12,8 @@ import java.util.Set;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
@@ -84,7 +86,10 @@ final class ExactValues {
 		ObjectWriter[] writer = { mapper.writer() };
 		ExactForms.reset(JsonGenerator.Feature.values(), JsonGenerator.Feature::enabledByDefault,
 				(feature, on) -> writer[0] = on ? writer[0].with(feature) : writer[0].without(feature));
-		return writer[0];
+		JsonGenerator.Feature quoted = JsonWriteFeature.WRITE_NAN_AS_STRINGS.mappedFeature();
+		boolean bare = !mapper.isEnabled(quoted)
+				&& mapper.isEnabled(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS.mappedFeature());
+		return bare ? writer[0].without(quoted) : writer[0];
 	}
 
 	@SuppressWarnings("unchecked")

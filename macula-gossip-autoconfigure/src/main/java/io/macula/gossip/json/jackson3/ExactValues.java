@@ -18,6 +18,7 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.BeanDescription;
@@ -73,6 +74,10 @@ public final class ExactValues {
 		ExactForms.reset(EnumFeature.values(), EnumFeature::enabledByDefault, mapper::configure);
 		ExactForms.reset(JsonWriteFeature.values(), JsonWriteFeature::enabledByDefault, mapper::configure);
 		ExactForms.reset(StreamWriteFeature.values(), StreamWriteFeature::enabledByDefault, mapper::configure);
+		if (source.isEnabled(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)) {
+			mapper.configure(JsonWriteFeature.WRITE_NAN_AS_STRINGS,
+					source.isEnabled(JsonWriteFeature.WRITE_NAN_AS_STRINGS));
+		}
 		// An annotation may still write a time as a number
 		if (!source.isEnabled(DateTimeFeature.WRITE_DATE_TIMESTAMPS_AS_NANOSECONDS)) {
 			mapper.disable(DateTimeFeature.READ_DATE_TIMESTAMPS_AS_NANOSECONDS);

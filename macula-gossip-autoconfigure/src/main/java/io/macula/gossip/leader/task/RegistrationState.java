@@ -10,6 +10,8 @@ import io.macula.gossip.concurrent.IsolatedThreads;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
+import org.springframework.util.Assert;
 
 /**
  * Submits a task's late runs with the thread-local state of its registration. The
@@ -31,10 +33,14 @@ final class RegistrationState {
 
 	private volatile @Nullable Runnable lateRun;
 
+	private volatile boolean scheduled;
+
 	RegistrationState(TaskScheduler scheduler, Runnable task) {
 		this.scheduler = scheduler;
 		this.task = task;
-		this.decorated = decorate(scheduler, task, this.submission);
+		// A method is registered by the start-up thread, which has no state of its own
+		boolean method = TaskAdapters.unwrap(task) instanceof ScheduledMethodRunnable;
+		this.decorated = method ? this.submission : decorate(scheduler, task, this.submission);
 	}
 
 	private static Runnable decorate(TaskScheduler scheduler, Runnable task, Runnable submission) {
@@ -53,7 +59,11 @@ final class RegistrationState {
 			return schedule();
 		}
 		// The decorator may block, and this is the election's thread
-		FutureTask<Boolean> submitted = new FutureTask<>(this.decorated, true);
+		FutureTask<Boolean> submitted = new FutureTask<>(() -> {
+			this.scheduled = false;
+			this.decorated.run();
+			Assert.state(this.scheduled, "the TaskDecorator has skipped it");
+		}, true);
 		Thread thread = this.threads.newThread(submitted);
 		thread.setName("gossip-late-run");
 		thread.setDaemon(true);
@@ -62,6 +72,7 @@ final class RegistrationState {
 	}
 
 	private @Nullable Future<?> schedule() {
+		this.scheduled = true;
 		return this.scheduler.schedule(TaskAdapters.adapt(this.task, Objects.requireNonNull(this.lateRun)),
 				Instant.EPOCH);
 	}

@@ -99,22 +99,23 @@ public final class ByteBudget {
 		}
 
 		/**
-		 * Reserve more bytes, waiting for space if necessary. Beyond an account's first
-		 * bytes, it leaves a quarter of the limit to those that cannot wait.
+		 * Reserve more bytes, waiting for space if necessary.
 		 * @param more the number of bytes
 		 * @param nanos the maximum wait, in nanoseconds
 		 * @param open whether to keep waiting; checked again after {@link #wakeUp()}
+		 * @param spare whether to leave a quarter of the limit to those that cannot wait
 		 * @return whether the bytes were reserved in time
 		 */
-		boolean reserve(long more, long nanos, BooleanSupplier open) throws InterruptedException {
+		boolean reserve(long more, long nanos, BooleanSupplier open, BooleanSupplier spare)
+				throws InterruptedException {
 			ByteBudget budget = ByteBudget.this;
 			budget.lock.lockInterruptibly();
 			try {
 				long left = nanos;
-				while (!fitsWithSpare(more) && left > 0 && open.getAsBoolean()) {
+				while (!fits(more, spare) && left > 0 && open.getAsBoolean()) {
 					left = budget.released.awaitNanos(left);
 				}
-				return fitsWithSpare(more) && add(more);
+				return fits(more, spare) && add(more);
 			}
 			finally {
 				budget.lock.unlock();
@@ -167,8 +168,8 @@ public final class ByteBudget {
 			return ByteBudget.this.held + this.bytes + more <= ByteBudget.this.limit;
 		}
 
-		private boolean fitsWithSpare(long more) {
-			return fits((this.bytes > 0) ? more + ByteBudget.this.limit / 4 : more);
+		private boolean fits(long more, BooleanSupplier spare) {
+			return fits(spare.getAsBoolean() ? more + ByteBudget.this.limit / 4 : more);
 		}
 
 		private boolean add(long more) {

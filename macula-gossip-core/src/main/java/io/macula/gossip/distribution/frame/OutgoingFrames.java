@@ -53,6 +53,11 @@ public final class OutgoingFrames {
 
 	private final Queue<byte[]> data = new ArrayDeque<>();
 
+	/** The unwritten data frames whose senders could wait, in order. */
+	private final Queue<byte[]> patient = new ArrayDeque<>();
+
+	private volatile long patientBytes;
+
 	private final int maxFrames;
 
 	private final long maxBytes;
@@ -124,8 +129,8 @@ public final class OutgoingFrames {
 	}
 
 	/**
-	 * Queue a data frame, waiting for space if necessary. A sender that can wait fills
-	 * only half of the queue, and leaves the rest to those that cannot.
+	 * Queue a data frame, waiting for space if necessary. The senders that can wait fill
+	 * only half of the queue, and leave the rest to those that cannot.
 	 * @param frame the frame
 	 * @param nanos how long to wait, in nanoseconds
 	 * @return {@code false} if the queue is closed or no space became free in time
@@ -138,7 +143,8 @@ public final class OutgoingFrames {
 		while (awaitRoom(frame, nanos - (System.nanoTime() - begin))) {
 			// Reserve shared memory only once this queue has space, so that other links
 			// can send meanwhile
-			if (!this.memory.reserve(cost(frame), nanos - (System.nanoTime() - begin), () -> !this.closed)) {
+			if (!this.memory.reserve(cost(frame), nanos - (System.nanoTime() - begin), () -> !this.closed,
+					() -> this.patientBytes > 0)) {
 				return false;
 			}
 			if (addReserved(frame)) {
@@ -163,7 +169,7 @@ public final class OutgoingFrames {
 	}
 
 	private boolean addReserved(byte[] frame) {
-		boolean added = locked(() -> !this.closed && hasSpareRoom(frame) && add(this.data, frame));
+		boolean added = locked(() -> !this.closed && hasSpareRoom(frame) && addPatient(frame));
 		if (!added) {
 			this.memory.release(cost(frame));
 		}
@@ -249,8 +255,14 @@ public final class OutgoingFrames {
 	}
 
 	private boolean hasSpareRoom(byte[] frame) {
-		boolean half = this.data.size() < this.maxFrames / 2 && this.bytes + cost(frame) <= this.maxBytes / 2;
-		return half || (this.data.isEmpty() && this.current == null && hasRoom(frame));
+		boolean half = this.patient.size() < this.maxFrames / 2 && this.patientBytes + cost(frame) <= this.maxBytes / 2;
+		return (half || this.patient.isEmpty()) && hasRoom(frame);
+	}
+
+	private boolean addPatient(byte[] frame) {
+		this.patient.add(frame);
+		this.patientBytes += cost(frame);
+		return add(this.data, frame);
 	}
 
 	private boolean add(Queue<byte[]> queue, byte[] frame) {
@@ -313,6 +325,9 @@ public final class OutgoingFrames {
 		this.lock.lock();
 		try {
 			this.bytes -= cost(frame);
+			if (frame == this.patient.peek()) {
+				this.patientBytes -= cost(this.patient.remove());
+			}
 			if (frame == this.current) {
 				this.current = null;
 				this.memory.release(cost(frame));
@@ -340,6 +355,7 @@ public final class OutgoingFrames {
 			this.states.clear();
 			this.data.forEach((frame) -> this.memory.release(cost(frame)));
 			this.data.clear();
+			this.patient.clear();
 			this.memory.wakeUp();
 			this.room.signalAll();
 		}

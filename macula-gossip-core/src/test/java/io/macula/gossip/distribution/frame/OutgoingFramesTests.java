@@ -50,6 +50,13 @@ class OutgoingFramesTests {
 	}
 
 	@Test
+	void otherTrafficShouldNotKeepASenderThatCanWaitFromFreeRoom() throws Exception {
+		OutgoingFrames frames = new OutgoingFrames(10, 1000, new ByteBudget(2000).account(), this.control.account());
+		assertThat(frames.offer(new byte[600])).isTrue();
+		assertThat(frames.offer(new byte[300], 1)).isTrue();
+	}
+
+	@Test
 	void whenFrameLimitIsReachedShouldRefuseFrame() throws Exception {
 		OutgoingFrames frames = new OutgoingFrames(2, 200, this.memory.account(), this.control.account());
 		assertThat(frames.offer(new byte[1])).isTrue();

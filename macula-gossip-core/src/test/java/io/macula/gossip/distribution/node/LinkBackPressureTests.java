@@ -221,6 +221,10 @@ class LinkBackPressureTests {
 		while (node.node().send(NodeName.of(NAME), "anyone", (typed) -> message, Duration.ofMillis(300))) {
 			sent++;
 		}
+		// A send that can wait leaves room
+		while (node.node().send(NodeName.of(NAME), "anyone", message)) {
+			sent++;
+		}
 		return sent;
 	}
 

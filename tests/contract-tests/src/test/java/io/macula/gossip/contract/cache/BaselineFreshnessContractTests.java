@@ -1,8 +1,5 @@
 package io.macula.gossip.contract.cache;
 
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -25,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * keep each other fresh, in each store.
  */
 @Requires(Baseline.class)
-public class BaselineFreshnessContractTests {
+class BaselineFreshnessContractTests {
 
 	private static final List<String> CHANGES = List.of("put", "put", Way.DIRECT_EVICT.name(), Way.CACHE_EVICT.name(),
 			Way.CACHE_EVICT_ALL.name());
@@ -36,7 +33,7 @@ public class BaselineFreshnessContractTests {
 		Random random = new Random(seed);
 		List<String> common = new LoopbackApplications().common();
 		try (ApplicationProcess baseline = new ApplicationProcess(ApplicationProcess.javaWith(Baseline.classPath(),
-				Stream.concat(Stream.of(getClass().getName()), common.stream()).toArray(String[]::new)));
+				Stream.concat(Stream.of(VersionedProcess.class.getName()), common.stream()).toArray(String[]::new)));
 				Versions versions = new Versions()) {
 			VersionedInstance current = new VersionedInstance(VersionedInstance.Launcher.with(common), versions);
 			try (ConfigurableApplicationContext context = current.context) {
@@ -53,46 +50,14 @@ public class BaselineFreshnessContractTests {
 						// Some changes put an equal value
 						rows[id] += (operation.equals("read") || random.nextInt(4) == 0) ? 0 : 1;
 						String command = "%s %s %d %d".formatted(operation, subject, id, rows[id]);
-						assertThat(random.nextBoolean() ? baseline.ask(command) : run(current, command))
+						assertThat(
+								random.nextBoolean() ? baseline.ask(command) : VersionedProcess.run(current, command))
 							.as("%s, with seed %d", command, seed)
 							.isEqualTo(String.valueOf(rows[id]));
 					}
 				}
 			}
 		}
-	}
-
-	/**
-	 * Run {@code <operation> <store> <id> <row>}, and return the row that it has seen.
-	 */
-	private static String run(VersionedInstance instance, String command) {
-		String[] words = command.split(" ");
-		Subject subject = VersionedInstance.SUBJECTS.stream()
-			.filter((each) -> each.toString().equals(words[1]))
-			.findAny()
-			.orElseThrow();
-		int id = Integer.parseInt(words[2]);
-		int row = Integer.parseInt(words[3]);
-		if (words[0].equals("read")) {
-			return String.valueOf(instance.read(subject, subject.hasLoader() ? Read.LOADING_CACHE : Read.GET_THEN_PUT,
-					id, Load.of(() -> row)));
-		}
-		if (words[0].equals("put")) {
-			instance.cache(subject).put(Versions.key(id), row);
-		}
-		else {
-			Way.valueOf(words[0]).evict(instance.context, instance.cache(subject), Versions.key(id));
-		}
-		instance.flush();
-		return words[3];
-	}
-
-	public static void main(String[] args) {
-		VersionedInstance instance = new VersionedInstance(VersionedInstance.Launcher.with(List.of(args)),
-				new Versions());
-		System.out.println("> started " + Cluster.service(instance.context).getNodeName());
-		new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines()
-			.forEach((line) -> System.out.println("> = " + run(instance, line)));
 	}
 
 }
