@@ -203,11 +203,14 @@ final class MulticastGossipClusterService implements GossipClusterService, Dispo
 			if (stopping == null) {
 				return;
 			}
-			// Let running handlers reply while the links are still open
-			handlers = this.messenger.stopHandlers();
-			ended = this.local.hasCrashed() || RegisteredHandler.awaitIdle(handlers, HANDLING_TIMEOUT);
+			// Let running handlers reply while the links are still open. A stopped
+			// handler
+			// tells its callers of the stop, which a crashed node does not.
+			boolean crashed = this.local.hasCrashed();
+			handlers = crashed ? List.of() : this.messenger.stopHandlers();
+			ended = RegisteredHandler.awaitIdle(handlers, HANDLING_TIMEOUT);
 			this.running = null;
-			Teardown.run(stopping::close, this.dispatchers::releaseThreads);
+			Teardown.run(stopping::close, this.messenger::stopHandlers, this.dispatchers::releaseThreads);
 			this.logger.info("Cluster '%s': this node has %s".formatted(getCluster(),
 					this.local.hasCrashed() ? "crashed for a test" : "left"));
 		}

@@ -2,11 +2,10 @@ package io.macula.gossip.leader.task;
 
 import java.time.Instant;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.ThreadFactory;
 
-import io.macula.gossip.concurrent.IsolatedThreads;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.scheduling.TaskScheduler;
@@ -29,13 +28,18 @@ final class RegistrationState {
 
 	private final Runnable decorated;
 
-	private final ThreadFactory threads = IsolatedThreads.platform();
+	private final Executor thread;
 
 	private volatile @Nullable Runnable lateRun;
 
 	private volatile boolean scheduled;
 
-	RegistrationState(TaskScheduler scheduler, Runnable task) {
+	/**
+	 * Capture this thread's state.
+	 * @param thread runs the submissions, in order
+	 */
+	RegistrationState(TaskScheduler scheduler, Runnable task, Executor thread) {
+		this.thread = thread;
 		this.scheduler = scheduler;
 		this.task = task;
 		// A method is registered by the start-up thread, which has no state of its own
@@ -64,10 +68,7 @@ final class RegistrationState {
 			this.decorated.run();
 			Assert.state(this.scheduled, "the TaskDecorator has skipped it");
 		}, true);
-		Thread thread = this.threads.newThread(submitted);
-		thread.setName("gossip-late-run");
-		thread.setDaemon(true);
-		thread.start();
+		this.thread.execute(submitted);
 		return submitted;
 	}
 

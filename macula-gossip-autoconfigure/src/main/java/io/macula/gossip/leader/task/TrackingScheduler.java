@@ -6,11 +6,17 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.macula.gossip.concurrent.IsolatedThreads;
 import io.macula.gossip.leader.gate.TaskName;
 import org.jspecify.annotations.Nullable;
 
@@ -44,10 +50,24 @@ public final class TrackingScheduler implements TaskScheduler {
 
 	private final ConfigurableListableBeanFactory beans;
 
+	/** Its thread is needed only after a failover, and ends by itself. */
+	private final Executor submissions = new ThreadPoolExecutor(0, 1, 100, TimeUnit.MILLISECONDS,
+			new LinkedBlockingQueue<>(), lateRunThreads());
+
 	private TrackingScheduler(TaskScheduler target, TrackedTasks tasks, ConfigurableListableBeanFactory beans) {
 		this.target = target;
 		this.tasks = tasks;
 		this.beans = beans;
+	}
+
+	private static ThreadFactory lateRunThreads() {
+		ThreadFactory isolated = IsolatedThreads.platform();
+		return (task) -> {
+			Thread thread = isolated.newThread(task);
+			thread.setName("gossip-late-run");
+			thread.setDaemon(true);
+			return thread;
+		};
 	}
 
 	/**
@@ -127,7 +147,7 @@ public final class TrackingScheduler implements TaskScheduler {
 		String description = StringUtils.truncate(LOCAL.matcher(body.toString()).replaceAll(""), MAX_DESCRIPTION);
 		TaskName name = new TaskName(description + " " + when);
 		return this.tasks.add(sharedBean(body).map(name::ofBean).orElse(name), schedule, (run) -> run.execute(body),
-				new RegistrationState(this.target, body)::submit);
+				new RegistrationState(this.target, body, this.submissions)::submit);
 	}
 
 	/**

@@ -193,15 +193,12 @@ class TaskRunContractTests {
 		scheduleSoon(bean(CronTaskPerTenant.class), this.second);
 		this.second.awaitTasks(CALLS_OF_TENANTS.size());
 		this.second.jobs.close();
-		this.second.scheduler.close();
 		this.second.publish(ReadinessState.ACCEPTING_TRAFFIC);
 		// Each task has its next run in the queue, and all but one their late run
 		Collection<Runnable> queue = this.second.context.getBean(ThreadPoolTaskScheduler.class)
 			.getScheduledThreadPoolExecutor()
 			.getQueue();
-		Awaitility.await()
-			.until(() -> this.second.scheduler.isReached() && queue.size() == 2 * CALLS_OF_TENANTS.size() - 1);
-		this.second.scheduler.open();
+		Awaitility.await().until(() -> this.second.jobs.isReached() && queue.size() == 2 * CALLS_OF_TENANTS.size() - 1);
 		stopDuringARun(this.second);
 		assertRunOnce(CALLS_OF_TENANTS, output, this.second);
 	}
