@@ -37,10 +37,14 @@
 		<module>tests/fixtures</module>
 		<module>macula-gossip-core</module>
 		<module>macula-gossip-autoconfigure</module>
+		<module>macula-gossip-features</module>
 		<module>macula-gossip-boot3</module>
 		<module>macula-gossip-spring-boot-starter</module>
+		<module>macula-gossip-test</module>
 		<module>macula-gossip-spring-boot-starter-test</module>
 		<module>sample-app</module>
+		<module>tests/instances</module>
+		<module>tests/starter-tests</module>
 		<module>tests/contract-tests</module>
 	</modules>
 
@@ -54,7 +58,10 @@
 		<argLine/>
 		<!-- Options for the test JVMs, except those of the timed, alone and fuzz tests -->
 		<test.argLine>-XX:TieredStopAtLevel=1</test.argLine>
+		<test.forks>1</test.forks>
+		<failsafe.forks>${test.forks}</failsafe.forks>
 		<!-- The profile "full" overrides these to run all tests and checks -->
+		<further.tests>**/*Tests.java</further.tests>
 		<excluded.groups>jazzer,slow</excluded.groups>
 		<slow-tests.phase>none</slow-tests.phase>
 		<skipITs>true</skipITs>
@@ -73,6 +80,7 @@
 		<spring-boot-3.version>3.5.16</spring-boot-3.version>
 		<spring-cloud.version>2026.0.0</spring-cloud.version>
 		<spring-cloud-for-boot-3.version>2025.0.0</spring-cloud-for-boot-3.version>
+		<spring-cloud-commons.version>5.1.0</spring-cloud-commons.version>
 		<spring-cloud-bus.version>5.1.0</spring-cloud-bus.version>
 		<archunit.version>1.5.0</archunit.version>
 		<jazzer.version>0.24.0</jazzer.version>
@@ -105,6 +113,41 @@
 			<dependency>
 				<groupId>io.macula</groupId>
 				<artifactId>macula-gossip-autoconfigure</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.macula</groupId>
+				<artifactId>macula-gossip-events</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.macula</groupId>
+				<artifactId>macula-gossip-cache</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.macula</groupId>
+				<artifactId>macula-gossip-leader</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.macula</groupId>
+				<artifactId>macula-gossip-discovery</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.macula</groupId>
+				<artifactId>macula-gossip-beam</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.macula</groupId>
+				<artifactId>macula-gossip-hazelcast</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.macula</groupId>
+				<artifactId>macula-gossip-test</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>
@@ -191,10 +234,10 @@
 					<configuration>
 						<includes>
 							<include>**/*Tests.java</include>
+							<!-- In one run, so that the forks share the long tests -->
+							<include>${further.tests}</include>
 						</includes>
-						<excludes>
-							<exclude>**/*IntegrationTests.java</exclude>
-						</excludes>
+						<forkCount>${test.forks}</forkCount>
 						<excludedGroups>${excluded.groups}</excludedGroups>
 						<excludedEnvironmentVariables>${key.variables}</excludedEnvironmentVariables>
 						<argLine>@{argLine} -Xshare:auto ${test.argLine}</argLine>
@@ -218,9 +261,10 @@
 					<version>3.6.1</version>
 					<configuration>
 						<includes>
-							<include>**/*IntegrationTests.java</include>
 							<include>**/*IT.java</include>
 						</includes>
+						<forkCount>${failsafe.forks}</forkCount>
+						<argLine>@{argLine} -Xshare:auto ${test.argLine}</argLine>
 						<excludedGroups>${excluded.groups}</excludedGroups>
 						<excludedEnvironmentVariables>${key.variables}</excludedEnvironmentVariables>
 						<!-- otherwise Spring Cloud asks DNS for the name of this machine's address -->
@@ -374,6 +418,7 @@
 				<module>tests</module>
 			</modules>
 			<properties>
+				<further.tests>**/*IT.java</further.tests>
 				<excluded.groups>jazzer</excluded.groups>
 				<slow-tests.phase>test</slow-tests.phase>
 				<skipITs>false</skipITs>

@@ -120,11 +120,11 @@ class CheckRelease {
 	}
 
 	/**
-	 * Check that the deployed artifacts are exactly the BOM, the parent POM and the
+	 * Check that the deployed artifacts are exactly the BOM, the parent POMs and the
 	 * artifacts that the BOM lists.
 	 */
 	private void checkArtifactList() {
-		List<String> expected = new ArrayList<>(List.of("macula-gossip-bom", "macula-gossip-parent"));
+		List<String> expected = new ArrayList<>(List.of("macula-gossip-bom", "macula-gossip-parent", "macula-gossip-features"));
 		Document bom = this.poms.get("macula-gossip-bom");
 		for (int i = 1; bom != null; i++) {
 			String artifact = text(bom, "dependencyManagement/dependencies/dependency[" + i + "]/artifactId");

@@ -10,18 +10,10 @@
 
 	<artifactId>macula-gossip-autoconfigure</artifactId>
 	<name>macula-gossip-autoconfigure</name>
-	<description>Auto-configuration, Actuator support and integrations for Spring Boot</description>
+	<description>The properties, the service bean, node events, health and the endpoint</description>
 
 	<properties>
-		<spring-cloud-commons.version>5.1.0</spring-cloud-commons.version>
 		<test.forks>3</test.forks>
-		<!-- a Spring Boot that is too old, and its dependencies -->
-		<old-spring-boot.version>3.4.13</old-spring-boot.version>
-		<spring-framework-6.version>6.2.19</spring-framework-6.version>
-		<micrometer-1.15.version>1.15.12</micrometer-1.15.version>
-		<!-- Spring Boot 4.0 does not manage these -->
-		<grpc.version>1.84.1</grpc.version>
-		<spring-grpc.version>1.1.2</spring-grpc.version>
 	</properties>
 
 	<dependencies>
@@ -45,6 +37,16 @@
 			<artifactId>micrometer-core</artifactId>
 			<optional>true</optional>
 		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-actuator-autoconfigure</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-health</artifactId>
+			<optional>true</optional>
+		</dependency>
 		<!-- Messages that are records and beans -->
 		<dependency>
 			<groupId>tools.jackson.core</groupId>
@@ -56,222 +58,16 @@
 			<artifactId>jackson-databind</artifactId>
 			<optional>true</optional>
 		</dependency>
-		<dependency>
-			<groupId>org.springframework.boot</groupId>
-			<artifactId>spring-boot-actuator-autoconfigure</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.boot</groupId>
-			<artifactId>spring-boot-health</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.boot</groupId>
-			<artifactId>spring-boot-micrometer-metrics</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<!-- Service discovery; its tests are in the module discovery-tests -->
-		<dependency>
-			<groupId>org.springframework.cloud</groupId>
-			<artifactId>spring-cloud-commons</artifactId>
-			<version>${spring-cloud-commons.version}</version>
-			<optional>true</optional>
-			<exclusions>
-				<exclusion>
-					<groupId>*</groupId>
-					<artifactId>*</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.cloud</groupId>
-			<artifactId>spring-cloud-loadbalancer</artifactId>
-			<version>${spring-cloud-commons.version}</version>
-			<optional>true</optional>
-			<exclusions>
-				<exclusion>
-					<groupId>*</groupId>
-					<artifactId>*</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.cloud</groupId>
-			<artifactId>spring-cloud-context</artifactId>
-			<version>${spring-cloud-commons.version}</version>
-			<optional>true</optional>
-			<exclusions>
-				<exclusion>
-					<groupId>*</groupId>
-					<artifactId>*</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
+		<!-- Reactive handlers, and what the features share for reactive transactions -->
 		<dependency>
 			<groupId>io.projectreactor</groupId>
 			<artifactId>reactor-core</artifactId>
 			<optional>true</optional>
 		</dependency>
 		<dependency>
-			<groupId>io.grpc</groupId>
-			<artifactId>grpc-api</artifactId>
-			<version>${grpc.version}</version>
-			<optional>true</optional>
-			<exclusions>
-				<exclusion>
-					<groupId>*</groupId>
-					<artifactId>*</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.grpc</groupId>
-			<artifactId>spring-grpc-core</artifactId>
-			<version>${spring-grpc.version}</version>
-			<optional>true</optional>
-			<exclusions>
-				<exclusion>
-					<groupId>*</groupId>
-					<artifactId>*</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
-		<!-- Events, caches, the leader and Hazelcast; most of their tests are in the module integration-tests -->
-		<dependency>
-			<groupId>org.springframework</groupId>
-			<artifactId>spring-context-support</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
 			<groupId>org.springframework</groupId>
 			<artifactId>spring-tx</artifactId>
 			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework</groupId>
-			<artifactId>spring-orm</artifactId>
-			<optional>true</optional>
-			<exclusions>
-				<exclusion>
-					<groupId>*</groupId>
-					<artifactId>*</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework</groupId>
-			<artifactId>spring-web</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>jakarta.servlet</groupId>
-			<artifactId>jakarta.servlet-api</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>com.github.ben-manes.caffeine</groupId>
-			<artifactId>caffeine</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.data</groupId>
-			<artifactId>spring-data-commons</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.hibernate.orm</groupId>
-			<artifactId>hibernate-core</artifactId>
-			<optional>true</optional>
-			<exclusions>
-				<exclusion>
-					<groupId>*</groupId>
-					<artifactId>*</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
-		<dependency>
-			<groupId>jakarta.persistence</groupId>
-			<artifactId>jakarta.persistence-api</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.jetbrains.kotlin</groupId>
-			<artifactId>kotlin-stdlib</artifactId>
-			<optional>true</optional>
-			<exclusions>
-				<exclusion>
-					<groupId>*</groupId>
-					<artifactId>*</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
-		<dependency>
-			<groupId>javax.cache</groupId>
-			<artifactId>cache-api</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.ehcache</groupId>
-			<artifactId>ehcache</artifactId>
-			<classifier>jakarta</classifier>
-			<optional>true</optional>
-			<exclusions>
-				<exclusion>
-					<groupId>*</groupId>
-					<artifactId>*</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
-		<dependency>
-			<groupId>org.cache2k</groupId>
-			<artifactId>cache2k-api</artifactId>
-			<optional>true</optional>
-			<exclusions>
-				<exclusion>
-					<groupId>*</groupId>
-					<artifactId>*</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.cloud</groupId>
-			<artifactId>spring-cloud-bus</artifactId>
-			<version>${spring-cloud-bus.version}</version>
-			<optional>true</optional>
-			<exclusions>
-				<exclusion>
-					<groupId>*</groupId>
-					<artifactId>*</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.integration</groupId>
-			<artifactId>spring-integration-core</artifactId>
-			<optional>true</optional>
-			<exclusions>
-				<exclusion>
-					<groupId>*</groupId>
-					<artifactId>*</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
-		<dependency>
-			<groupId>com.hazelcast</groupId>
-			<artifactId>hazelcast</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.boot</groupId>
-			<artifactId>spring-boot-hazelcast</artifactId>
-			<optional>true</optional>
-			<exclusions>
-				<exclusion>
-					<groupId>*</groupId>
-					<artifactId>*</artifactId>
-				</exclusion>
-			</exclusions>
 		</dependency>
 		<!-- For keeping the node stopped in an application's tests -->
 		<dependency>
@@ -281,13 +77,8 @@
 		</dependency>
 
 		<dependency>
-			<groupId>com.tngtech.archunit</groupId>
-			<artifactId>archunit</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>org.junit.platform</groupId>
-			<artifactId>junit-platform-launcher</artifactId>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-micrometer-metrics</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -305,7 +96,6 @@
 			<artifactId>spring-boot-starter-webflux</artifactId>
 			<scope>test</scope>
 			<exclusions>
-				<!-- Tomcat also runs WebFlux, and needs no native library -->
 				<exclusion>
 					<groupId>org.springframework.boot</groupId>
 					<artifactId>spring-boot-starter-reactor-netty</artifactId>
@@ -315,6 +105,11 @@
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-webmvc</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.junit.platform</groupId>
+			<artifactId>junit-platform-launcher</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -367,118 +162,22 @@
 			</plugin>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-surefire-plugin</artifactId>
-				<configuration>
-					<!-- The tests run without these optional libraries, to show that none is required -->
-					<classpathDependencyExcludes>
-						<exclude>org.springframework.cloud:*</exclude>
-						<exclude>org.springframework.integration:*</exclude>
-						<exclude>org.springframework.data:*</exclude>
-						<exclude>org.springframework.grpc:*</exclude>
-						<exclude>io.grpc:*</exclude>
-						<exclude>javax.cache:*</exclude>
-						<exclude>org.ehcache:*</exclude>
-						<exclude>org.cache2k:*</exclude>
-						<exclude>org.hibernate.orm:*</exclude>
-						<exclude>jakarta.persistence:*</exclude>
-						<exclude>org.jetbrains.kotlin:*</exclude>
-						<exclude>com.hazelcast:*</exclude>
-						<exclude>org.springframework.boot:spring-boot-hazelcast</exclude>
-					</classpathDependencyExcludes>
-					<argLine>@{argLine} -Xshare:auto -XX:+UseParallelGC ${test.argLine}</argLine>
-					<!-- Most tests wait most of the time -->
-					<forkCount>${test.forks}</forkCount>
-				</configuration>
-			</plugin>
-			<!-- class path of an application on an unsupported Spring Boot -->
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-dependency-plugin</artifactId>
+				<artifactId>maven-jar-plugin</artifactId>
 				<executions>
+					<!-- This module has no API, but Maven Central requires the jar -->
 					<execution>
-						<phase>process-test-resources</phase>
+						<id>javadoc</id>
 						<goals>
-							<goal>copy</goal>
+							<goal>jar</goal>
 						</goals>
 						<configuration>
-							<outputDirectory>${project.build.directory}/old-boot</outputDirectory>
-							<artifactItems>
-								<artifactItem>
-									<groupId>org.springframework.boot</groupId>
-									<artifactId>spring-boot</artifactId>
-									<version>${old-spring-boot.version}</version>
-								</artifactItem>
-								<artifactItem>
-									<groupId>org.springframework.boot</groupId>
-									<artifactId>spring-boot-autoconfigure</artifactId>
-									<version>${old-spring-boot.version}</version>
-								</artifactItem>
-								<artifactItem>
-									<groupId>org.springframework</groupId>
-									<artifactId>spring-aop</artifactId>
-									<version>${spring-framework-6.version}</version>
-								</artifactItem>
-								<artifactItem>
-									<groupId>org.springframework</groupId>
-									<artifactId>spring-beans</artifactId>
-									<version>${spring-framework-6.version}</version>
-								</artifactItem>
-								<artifactItem>
-									<groupId>org.springframework</groupId>
-									<artifactId>spring-context</artifactId>
-									<version>${spring-framework-6.version}</version>
-								</artifactItem>
-								<artifactItem>
-									<groupId>org.springframework</groupId>
-									<artifactId>spring-core</artifactId>
-									<version>${spring-framework-6.version}</version>
-								</artifactItem>
-								<artifactItem>
-									<groupId>org.springframework</groupId>
-									<artifactId>spring-expression</artifactId>
-									<version>${spring-framework-6.version}</version>
-								</artifactItem>
-								<artifactItem>
-									<groupId>org.springframework</groupId>
-									<artifactId>spring-jcl</artifactId>
-									<version>${spring-framework-6.version}</version>
-								</artifactItem>
-								<artifactItem>
-									<groupId>io.micrometer</groupId>
-									<artifactId>micrometer-commons</artifactId>
-									<version>${micrometer-1.15.version}</version>
-								</artifactItem>
-								<artifactItem>
-									<groupId>io.micrometer</groupId>
-									<artifactId>micrometer-observation</artifactId>
-									<version>${micrometer-1.15.version}</version>
-								</artifactItem>
-							</artifactItems>
-						</configuration>
-					</execution>
-					<!-- DevTools is copied for one test; as a dependency it would restart the applications of all tests -->
-					<execution>
-						<id>devtools</id>
-						<phase>process-test-resources</phase>
-						<goals>
-							<goal>copy</goal>
-						</goals>
-						<configuration>
-							<outputDirectory>${project.build.directory}/devtools</outputDirectory>
-							<artifactItems>
-								<artifactItem>
-									<groupId>org.springframework.boot</groupId>
-									<artifactId>spring-boot-devtools</artifactId>
-									<version>${spring-boot.version}</version>
-								</artifactItem>
-							</artifactItems>
+							<classifier>javadoc</classifier>
+							<excludes>
+								<exclude>**</exclude>
+							</excludes>
 						</configuration>
 					</execution>
 				</executions>
-			</plugin>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-jar-plugin</artifactId>
 				<configuration>
 					<archive>
 						<manifestEntries>
@@ -492,32 +191,10 @@
 				<artifactId>maven-source-plugin</artifactId>
 			</plugin>
 			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-javadoc-plugin</artifactId>
-				<!-- The supported API, without its @Internal types; PublishedJavadocTests checks that -->
-				<configuration>
-					<sourceFileIncludes>
-						<include>io/macula/gossip/beam/*.java</include>
-						<include>io/macula/gossip/cache/*.java</include>
-						<include>io/macula/gossip/event/*.java</include>
-						<include>io/macula/gossip/leader/*.java</include>
-					</sourceFileIncludes>
-					<sourceFileExcludes>
-						<exclude>**/beam/GossipErlangRpc.java</exclude>
-						<exclude>**/beam/GossipPhoenixPubSub.java</exclude>
-						<exclude>**/beam/StandalonePubSub.java</exclude>
-						<exclude>**/event/BroadcastEventPublisher.java</exclude>
-						<exclude>**/event/EventTypes.java</exclude>
-						<exclude>**/event/HandledEvents.java</exclude>
-						<exclude>**/event/ReactiveEventPublisher.java</exclude>
-						<exclude>**/event/SpringEventSender.java</exclude>
-					</sourceFileExcludes>
-				</configuration>
-			</plugin>
-			<plugin>
 				<groupId>org.jacoco</groupId>
 				<artifactId>jacoco-maven-plugin</artifactId>
 			</plugin>
 		</plugins>
 	</build>
+
 </project>

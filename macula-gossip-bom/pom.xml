@@ -49,6 +49,41 @@
 			</dependency>
 			<dependency>
 				<groupId>io.macula</groupId>
+				<artifactId>macula-gossip-events</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.macula</groupId>
+				<artifactId>macula-gossip-cache</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.macula</groupId>
+				<artifactId>macula-gossip-leader</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.macula</groupId>
+				<artifactId>macula-gossip-discovery</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.macula</groupId>
+				<artifactId>macula-gossip-beam</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.macula</groupId>
+				<artifactId>macula-gossip-hazelcast</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.macula</groupId>
+				<artifactId>macula-gossip-test</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.macula</groupId>
 				<artifactId>macula-gossip-boot3</artifactId>
 				<version>${project.version}</version>
 			</dependency>

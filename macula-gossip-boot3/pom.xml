@@ -30,6 +30,11 @@
 			<artifactId>macula-gossip-autoconfigure</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>io.macula</groupId>
+			<artifactId>macula-gossip-discovery</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-actuator-autoconfigure</artifactId>
 			<optional>true</optional>

@@ -298,7 +298,7 @@
 								<id>alone-tests</id>
 								<configuration>
 									<includes combine.self="override">
-										<include>**/SoakTests.java</include>
+										<include>**/SoakIT.java</include>
 									</includes>
 									<systemPropertyVariables>
 										<gossip.soak.seconds>${gossip.soak.seconds}</gossip.soak.seconds>
@@ -340,7 +340,7 @@
 								<id>default-test</id>
 								<configuration>
 									<includes combine.self="override">
-										<include>**/HostileInputTests.java</include>
+										<include>**/HostileInputIT.java</include>
 									</includes>
 									<systemPropertyVariables>
 										<gossip.inputs>${gossip.inputs}</gossip.inputs>
@@ -355,7 +355,7 @@
 								<id>alone-tests</id>
 								<configuration>
 									<includes combine.self="override">
-										<include>**/*FloodTests.java</include>
+										<include>**/*FloodIT.java</include>
 									</includes>
 									<systemPropertyVariables>
 										<gossip.flood.seconds>${gossip.flood.seconds}</gossip.flood.seconds>

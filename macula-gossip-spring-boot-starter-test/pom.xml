@@ -12,20 +12,18 @@
 	<name>macula-gossip-spring-boot-starter-test</name>
 	<description>For tests of applications: a cluster in memory, or on loopback</description>
 
+	<properties>
+		<test.forks>2</test.forks>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>io.macula</groupId>
 			<artifactId>macula-gossip-spring-boot-starter</artifactId>
 		</dependency>
 		<dependency>
-			<groupId>org.springframework</groupId>
-			<artifactId>spring-test</artifactId>
-		</dependency>
-		<!-- Optional: applications bring their own JUnit -->
-		<dependency>
-			<groupId>org.junit.jupiter</groupId>
-			<artifactId>junit-jupiter-api</artifactId>
-			<optional>true</optional>
+			<groupId>io.macula</groupId>
+			<artifactId>macula-gossip-test</artifactId>
 		</dependency>
 
 		<dependency>
@@ -77,29 +75,33 @@
 		<plugins>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-surefire-plugin</artifactId>
-				<configuration>
-					<forkCount>2</forkCount>
-				</configuration>
-			</plugin>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-jar-plugin</artifactId>
 				<configuration>
 					<archive>
 						<manifestEntries>
-							<Automatic-Module-Name>io.macula.gossip.test</Automatic-Module-Name>
+							<Spring-Boot-Jar-Type>dependencies-starter</Spring-Boot-Jar-Type>
 						</manifestEntries>
 					</archive>
 				</configuration>
+				<executions>
+					<!-- Maven Central requires a Javadoc jar, even an empty one -->
+					<execution>
+						<id>javadoc</id>
+						<goals>
+							<goal>jar</goal>
+						</goals>
+						<configuration>
+							<classifier>javadoc</classifier>
+						</configuration>
+					</execution>
+				</executions>
 			</plugin>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-source-plugin</artifactId>
-			</plugin>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-javadoc-plugin</artifactId>
+				<configuration>
+					<forceCreation>true</forceCreation>
+				</configuration>
 			</plugin>
 		</plugins>
 	</build>

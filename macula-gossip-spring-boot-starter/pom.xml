@@ -22,6 +22,30 @@
 			<artifactId>macula-gossip-boot3</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>io.macula</groupId>
+			<artifactId>macula-gossip-events</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.macula</groupId>
+			<artifactId>macula-gossip-cache</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.macula</groupId>
+			<artifactId>macula-gossip-leader</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.macula</groupId>
+			<artifactId>macula-gossip-discovery</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.macula</groupId>
+			<artifactId>macula-gossip-beam</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.macula</groupId>
+			<artifactId>macula-gossip-hazelcast</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter</artifactId>
 		</dependency>

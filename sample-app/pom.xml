@@ -17,6 +17,7 @@
 		<spring-cloud.version>2026.0.0</spring-cloud.version>
 		<!-- Only for the build in this repository -->
 		<maven.deploy.skip>true</maven.deploy.skip>
+		<further.tests>**/*Tests.java</further.tests>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
 		<skipTests>false</skipTests>
 		<skipITs>${skipTests}</skipITs>

@@ -25,6 +25,8 @@
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
+		<!-- Failsafe runs the *IT here, because some need the packaged jars -->
+		<further.tests>**/*Tests.java</further.tests>
 	</properties>
 
 	<dependencies>

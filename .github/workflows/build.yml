@@ -32,7 +32,7 @@ jobs:
       fail-fast: false
       matrix:
         # "slow" has the tests of TLS, trust and AOT, and "faults" has key rotation
-        steps: [verify, contracts, readme, slow, faults, boot-4.0]
+        steps: [verify, contracts, readme, slow, boot-4.0]
         java: ['17']
         include:
           - steps: verify

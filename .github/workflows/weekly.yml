@@ -11,7 +11,7 @@ jobs:
       fail-fast: false
       matrix:
         # "release" runs offline, with what "verify" has downloaded
-        steps: [verify release, contracts, matrix, slow, faults, deployment, windows, compare, aot, otp, boot-4.0, jdk-25]
+        steps: [verify release, contracts, matrix, slow, windows, compare, aot, otp, boot-4.0, jdk-25]
     uses: ./.github/workflows/steps.yml
     with:
       steps: ${{ matrix.steps }}

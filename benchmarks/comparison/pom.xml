@@ -19,6 +19,9 @@
 		<module>../../tests/fixtures</module>
 		<module>../../macula-gossip-core</module>
 		<module>../../macula-gossip-autoconfigure</module>
+		<module>../../macula-gossip-features</module>
+		<module>../../macula-gossip-test</module>
+		<module>../../tests/instances</module>
 		<module>../../macula-gossip-boot3</module>
 		<module>../../macula-gossip-spring-boot-starter</module>
 		<module>driver</module>

@@ -123,7 +123,7 @@
 			<type>pom</type>
 			<scope>test</scope>
 		</dependency>
-		<!-- Lets SpringBoot3Tests check the calls to Spring Data too -->
+		<!-- Lets SpringBoot3IT check the calls to Spring Data too -->
 		<dependency>
 			<groupId>org.springframework.data</groupId>
 			<artifactId>spring-data-commons</artifactId>

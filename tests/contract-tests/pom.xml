@@ -20,9 +20,8 @@
 		<!-- .ci/contracts sets others; the library stays compiled with the newest -->
 		<contract.boot.version>${spring-boot.version}</contract.boot.version>
 		<contract.cloud.version>${spring-cloud.version}</contract.cloud.version>
-		<!-- The profile "full" and -Dtest select other tests -->
-		<contract.includes>**/TwoInstancesTests.java</contract.includes>
-		<contract.slice>${project.basedir}/default-build.txt</contract.slice>
+		<!-- These tests often wait, and each has its own network -->
+		<test.forks>3</test.forks>
 	</properties>
 
 	<dependencyManagement>
@@ -52,7 +51,7 @@
 		</dependency>
 		<dependency>
 			<groupId>io.macula</groupId>
-			<artifactId>fixtures</artifactId>
+			<artifactId>instances</artifactId>
 			<version>${project.version}</version>
 			<scope>test</scope>
 		</dependency>
@@ -222,14 +221,16 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
-				<configuration>
-					<includes combine.self="override">
-						<include>${contract.includes}</include>
-					</includes>
-					<includesFile>${contract.slice}</includesFile>
-					<!-- These tests often wait, and each has its own network -->
-					<forkCount>3</forkCount>
-				</configuration>
+				<executions>
+					<!-- .ci/contracts collects the contracts of all modules, and runs them on this class path -->
+					<execution>
+						<id>all-contracts</id>
+						<configuration>
+							<skipTests>false</skipTests>
+							<testClassesDirectory>${project.build.directory}/all-contracts</testClassesDirectory>
+						</configuration>
+					</execution>
+				</executions>
 			</plugin>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
@@ -240,15 +241,5 @@
 			</plugin>
 		</plugins>
 	</build>
-
-	<profiles>
-		<profile>
-			<id>full</id>
-			<properties>
-				<contract.includes>**/*Tests.java</contract.includes>
-				<contract.slice/>
-			</properties>
-		</profile>
-	</profiles>
 
 </project>

@@ -12,6 +12,11 @@
 	<name>discovery-tests</name>
 	<description>Tests of service discovery with Spring Cloud; never published</description>
 
+	<properties>
+		<!-- These tests mostly wait, and each has its own ports -->
+		<test.forks>2</test.forks>
+	</properties>
+
 	<dependencyManagement>
 		<dependencies>
 			<dependency>
@@ -100,17 +105,4 @@
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
-
-	<build>
-		<plugins>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-surefire-plugin</artifactId>
-				<configuration>
-					<!-- These tests often wait, and each has its own ports -->
-					<forkCount>2</forkCount>
-				</configuration>
-			</plugin>
-		</plugins>
-	</build>
 </project>

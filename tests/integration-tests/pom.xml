@@ -12,6 +12,11 @@
 	<name>integration-tests</name>
 	<description>Tests of cluster events, caches, the bus, the leader and Hazelcast; never published</description>
 
+	<properties>
+		<!-- These tests mostly wait, and each has its own ports -->
+		<test.forks>3</test.forks>
+	</properties>
+
 	<dependencyManagement>
 		<dependencies>
 			<dependency>
@@ -48,6 +53,12 @@
 		<dependency>
 			<groupId>io.macula</groupId>
 			<artifactId>macula-gossip-spring-boot-starter-test</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.macula</groupId>
+			<artifactId>instances</artifactId>
+			<version>${project.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -219,15 +230,7 @@
 					</annotationProcessorPaths>
 				</configuration>
 			</plugin>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-surefire-plugin</artifactId>
-				<configuration>
-					<!-- These tests mostly wait, and each has its own ports -->
-					<forkCount>3</forkCount>
-				</configuration>
-			</plugin>
-			<!-- For LibraryNamesTests. On the class path, they would change the other tests' auto-configuration. -->
+			<!-- For LibraryNamesIT. On the class path, they would change the other tests' auto-configuration. -->
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-dependency-plugin</artifactId>

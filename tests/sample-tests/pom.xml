@@ -110,7 +110,7 @@
 			<!-- On the class path, Spring Boot's security module would lock the sample -->
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-surefire-plugin</artifactId>
+				<artifactId>maven-failsafe-plugin</artifactId>
 				<configuration>
 					<classpathDependencyExcludes>
 						<exclude>org.springframework.boot:spring-boot-security</exclude>

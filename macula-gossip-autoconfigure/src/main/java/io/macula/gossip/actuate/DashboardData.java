@@ -19,9 +19,9 @@ import io.macula.gossip.GossipStatus;
 import io.macula.gossip.MaskedMetadata;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
-import io.macula.gossip.cloud.Rotation;
+import io.macula.gossip.feature.WarningSource;
+import io.macula.gossip.routing.Rotation;
 import io.macula.gossip.support.Standalone;
-import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
 
 /**

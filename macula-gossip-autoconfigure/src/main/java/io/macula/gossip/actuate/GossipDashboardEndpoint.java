@@ -11,9 +11,9 @@ import java.util.function.Function;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.feature.WarningSource;
 import io.macula.gossip.net.IpLiteral;
 import io.macula.gossip.support.Mocks;
-import io.macula.gossip.support.WarningSource;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

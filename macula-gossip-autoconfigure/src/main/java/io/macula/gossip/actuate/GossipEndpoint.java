@@ -19,7 +19,7 @@ import io.macula.gossip.GossipRefusal;
 import io.macula.gossip.GossipStatus;
 import io.macula.gossip.MaskedMetadata;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.cache.coverage.CacheCoverage;
+import io.macula.gossip.feature.CacheCoverage;
 import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.Standalone;
 import org.jspecify.annotations.Nullable;

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
 import io.macula.gossip.MaskedMetadata;
-import io.macula.gossip.cloud.NodeAddresses;
+import io.macula.gossip.routing.NodeAddresses;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

@@ -8,9 +8,8 @@ import javax.lang.model.element.Modifier;
 
 import io.macula.gossip.Internal;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
-import io.macula.gossip.leader.proxy.LeaderOnlyPostProcessor;
+import io.macula.gossip.feature.Advisory;
 import io.macula.gossip.support.Standalone;
-import io.macula.gossip.support.logging.Advisory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +35,7 @@ public final class BuildTimeSwitches implements BeanFactoryInitializationAotProc
 	public @Nullable BeanFactoryInitializationAotContribution processAheadOfTime(
 			ConfigurableListableBeanFactory beans) {
 		// The first exists even if the starter is disabled. A child context has neither.
-		if (Stream.of(LeaderOnlyPostProcessor.class, GossipProperties.class)
+		if (Stream.of(GossipEnvironmentAutoConfiguration.class, GossipProperties.class)
 			.allMatch((type) -> beans.getBeanNamesForType(type, true, false).length == 0)) {
 			return null;
 		}

@@ -6,18 +6,20 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.binding.MissingKey;
 import io.macula.gossip.autoconfigure.binding.PropertyChecks;
 import io.macula.gossip.autoconfigure.binding.RefreshCheck;
+import io.macula.gossip.autoconfigure.check.MissingFeatureCheck;
 import io.macula.gossip.autoconfigure.check.NoWebServerAdvice;
 import io.macula.gossip.autoconfigure.check.PreferredNetworkCheck;
 import io.macula.gossip.autoconfigure.check.StandaloneCheck;
+import io.macula.gossip.feature.Advisory;
+import io.macula.gossip.feature.WarningSource;
 import io.macula.gossip.service.DistinctClusters;
 import io.macula.gossip.support.ServiceInternals;
-import io.macula.gossip.support.WarningSource;
-import io.macula.gossip.support.logging.Advisory;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.LazyInitializationExcludeFilter;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
@@ -62,6 +64,11 @@ class CheckConfiguration {
 	@Bean
 	static LazyInitializationExcludeFilter gossipClustersCheckIsNeverLazy() {
 		return (name, definition, type) -> name.equals("gossipClustersCheck") || name.equals("gossipHandlers");
+	}
+
+	@Bean
+	MissingFeatureCheck gossipMissingFeatureCheck(ApplicationContext context) {
+		return new MissingFeatureCheck(context);
 	}
 
 	@Bean

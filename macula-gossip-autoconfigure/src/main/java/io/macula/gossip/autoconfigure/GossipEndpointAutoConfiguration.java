@@ -11,9 +11,9 @@ import io.macula.gossip.actuate.GossipEndpoint;
 import io.macula.gossip.actuate.GossipTargetsEndpoint;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnWebEndpoint;
 import io.macula.gossip.autoconfigure.condition.NotScanned;
-import io.macula.gossip.cache.eviction.BroadcastCaches;
-import io.macula.gossip.leader.Leadership;
-import io.macula.gossip.support.WarningSource;
+import io.macula.gossip.feature.CacheReport;
+import io.macula.gossip.feature.LeaderView;
+import io.macula.gossip.feature.WarningSource;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -82,18 +82,18 @@ public final class GossipEndpointAutoConfiguration {
 	@ConditionalOnBean(GossipClusterService.class)
 	@ConditionalOnAvailableEndpoint(GossipEndpoint.class)
 	@ConditionalOnMissingBean
-	GossipEndpoint gossipEndpoint(ConfigurableListableBeanFactory beanFactory, ObjectProvider<Leadership> leadership,
-			ObjectProvider<BroadcastCaches> caches, ObjectProvider<WarningSource> warnings,
+	GossipEndpoint gossipEndpoint(ConfigurableListableBeanFactory beanFactory, ObjectProvider<LeaderView> leadership,
+			ObjectProvider<CacheReport> caches, ObjectProvider<WarningSource> warnings,
 			ObjectProvider<GossipClusterService> primary) {
 		return new GossipEndpoint(
 				SimpleAutowireCandidateResolver.resolveAutowireCandidates(beanFactory, GossipClusterService.class)
 					.values(),
 				(service) -> Optional.ofNullable(leadership.getIfUnique())
 					.filter((found) -> service == primary.getIfUnique())
-					.flatMap(Leadership::getLeader),
+					.flatMap(LeaderView::getLeader),
 				(service) -> Optional.ofNullable(caches.getIfUnique())
 					.filter((found) -> service == primary.getIfUnique())
-					.map(BroadcastCaches::coverage)
+					.map(CacheReport::coverage)
 					.orElseGet(List::of),
 				WarningSource.of(warnings::stream)::warnings);
 	}

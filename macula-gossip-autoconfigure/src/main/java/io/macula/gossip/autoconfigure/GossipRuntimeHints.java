@@ -2,8 +2,10 @@ package io.macula.gossip.autoconfigure;
 
 import java.util.List;
 
+import io.macula.gossip.autoconfigure.check.FeatureModule;
 import io.macula.gossip.concurrent.IsolatedThreads;
-import io.macula.gossip.support.context.OptionalClass;
+import io.macula.gossip.feature.NamedClass;
+import io.macula.gossip.feature.OptionalClass;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.ExecutableMode;
@@ -20,7 +22,8 @@ class GossipRuntimeHints implements RuntimeHintsRegistrar {
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
-		OptionalClass.registerHints(hints, loader);
+		NamedClass.registerHints(OptionalClass.values(), hints, loader);
+		NamedClass.registerHints(FeatureModule.values(), hints, loader);
 		registerVirtualThreads(hints.reflection());
 	}
 

@@ -13,7 +13,7 @@ import io.macula.gossip.autoconfigure.metadata.ApplicationName;
 import io.macula.gossip.autoconfigure.metadata.ConfiguredMetadata;
 import io.macula.gossip.autoconfigure.metadata.ServerMetadata;
 import io.macula.gossip.autoconfigure.metadata.WebServerMetadata;
-import io.macula.gossip.cloud.Rotation;
+import io.macula.gossip.routing.Rotation;
 import io.macula.gossip.service.ServiceHooks;
 
 import org.springframework.beans.factory.config.BeanDefinition;

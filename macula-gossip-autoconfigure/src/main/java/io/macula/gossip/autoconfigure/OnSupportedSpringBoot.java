@@ -1,6 +1,6 @@
 package io.macula.gossip.autoconfigure;
 
-import io.macula.gossip.support.context.OptionalClass;
+import io.macula.gossip.feature.OptionalClass;
 
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.context.annotation.Condition;

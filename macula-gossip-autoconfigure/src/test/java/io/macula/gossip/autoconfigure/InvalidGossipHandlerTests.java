@@ -7,7 +7,6 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipHandler;
 import io.macula.gossip.autoconfigure.diagnostics.InvalidGossipHandlerFailureAnalyzer;
 import org.aopalliance.intercept.MethodInterceptor;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,7 +24,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that an invalid {@link GossipHandler} method fails at start-up, with a report
  * that says how to fix it.
  */
-@Tag("once")
 class InvalidGossipHandlerTests {
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()

@@ -63,7 +63,7 @@ class PropertyBindingTests {
 		// Leave auto-startup enabled, because this test reads the property values from a
 		// running service. GossipStartupTests covers auto-startup=false.
 		bind("auto-startup", "true", (context) -> service(context).isAutoStartup(), true);
-		// StandaloneTests covers standalone=true, which would override most of the other
+		// StandaloneIT covers standalone=true, which would override most of the other
 		// properties here
 		bind("standalone", "false", (context) -> service(context).isStandalone(), false);
 		bind("addr", "230.1.1.252", setting("group"), new InetSocketAddress(address("230.1.1.252"), PORT));
@@ -122,7 +122,7 @@ class PropertyBindingTests {
 	@Test
 	void everyPropertyShouldBeAppliedToTheRunningService() {
 		Set<String> names = metadata();
-		// SslBundleLinkTests covers the SSL properties
+		// SslBundleLinkIT covers the SSL properties
 		names.remove("distribution.ssl.bundle");
 		names.remove("distribution.ssl.verify-host");
 		// Covered by the discovery-tests module
@@ -133,7 +133,7 @@ class PropertyBindingTests {
 		names.remove("discovery.health-interval");
 		// Covered by the integration-tests module
 		names.removeIf((name) -> name.matches("(cache|leader|hazelcast)\\..*"));
-		// Covered by PhoenixPubSubTests
+		// Covered by PhoenixPubSubIT
 		names.removeIf((name) -> name.startsWith("phoenix."));
 		assertThat(this.bound.keySet()).containsExactlyInAnyOrderElementsOf(names);
 		this.contextRunner.withPropertyValues(this.bound.values().stream().map(Bound::pair).toArray(String[]::new))

@@ -3,7 +3,7 @@ package io.macula.gossip.boot3;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.cloud.HealthGroups;
-import io.macula.gossip.cloud.Rotation;
+import io.macula.gossip.routing.Rotation;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.health.HealthEndpoint;
@@ -20,7 +20,7 @@ import org.springframework.context.annotation.Bean;
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @NotScanned
-@ConditionalOnClass(HealthEndpoint.class)
+@ConditionalOnClass({ HealthEndpoint.class, HealthGroups.class })
 @ConditionalOnBean(Rotation.class)
 public final class GossipBoot3HealthGroupAutoConfiguration {
 

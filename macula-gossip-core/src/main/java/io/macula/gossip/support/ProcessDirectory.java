@@ -34,7 +34,7 @@ public interface ProcessDirectory {
 	Duration failureDetectionTime();
 
 	/**
-	 * Make a call for {@link OwnCalls#call}.
+	 * Make a feature's call, which bypasses the limit on pending calls.
 	 */
 	<T> CompletableFuture<@Nullable T> callOwn(NodeName node, String process, @Nullable Object request, Class<T> type,
 			Duration timeout);

@@ -8,7 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.fixture.TestCluster;
-import io.macula.gossip.support.JoinProgress;
+import io.macula.gossip.support.ServiceInternals;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -59,9 +59,9 @@ class JoiningTests {
 	 */
 	private Instant recordStateDuringStart() {
 		if (this.statesDuringStart.isEmpty() && this.node != null && this.node.isRunning()) {
-			JoinProgress progress = new JoinProgress(this.node);
+			ServiceInternals internals = ServiceInternals.of(this.node);
 			this.statesDuringStart
-				.addAll(List.of(this.node.isJoining(), progress.isStarting(), progress.isFindingNodes()));
+				.addAll(List.of(this.node.isJoining(), internals.isOpening(), internals.isFindingNodes()));
 		}
 		return Instant.now();
 	}

@@ -176,12 +176,14 @@ class StopTests {
 	}
 
 	@Test
+	@Tag("slow")
 	@Tag("alone")
 	void stoppingNodeShouldDeliverALargeEncryptedResponse() throws Exception {
 		stopShouldFinishRunningCallsAndRejectQueuedCalls(Encryption.REQUIRED, MEGABYTE);
 	}
 
 	@Test
+	@Tag("slow")
 	@Tag("alone")
 	void stoppingNodeShouldDeliverALargeEncryptedResponseUnderLoad() throws Exception {
 		runningCallShouldGetAResponseWhenTheCalledNodeStopsUnderLoad(Encryption.REQUIRED, MEGABYTE);

@@ -171,7 +171,7 @@ final class FloodScenario implements AutoCloseable {
 		String names = this.nodes.stream().map((node) -> node.getNodeName().value()).collect(Collectors.joining(","));
 		this.flood = new ChildProcess(
 				ChildProcess.java("-XX:+UseSerialGC", "-Xmx64m", Flood.class.getName(), "" + this.cluster.port(),
-						"" + this.cluster.epmdPort(), FloodTests.SECRET, FloodTests.COOKIE, names, linkPorts()));
+						"" + this.cluster.epmdPort(), FloodIT.SECRET, FloodIT.COOKIE, names, linkPorts()));
 		this.before = ResourceUse.afterCollection();
 	}
 

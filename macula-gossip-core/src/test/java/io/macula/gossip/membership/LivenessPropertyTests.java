@@ -21,7 +21,6 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,7 +30,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@code Membership} must still detect failed nodes, redial unlinked nodes and admit new
  * nodes.
  */
-@Tag("once")
 class LivenessPropertyTests {
 
 	private static final Duration INTERVAL = Duration.ofMillis(1500);

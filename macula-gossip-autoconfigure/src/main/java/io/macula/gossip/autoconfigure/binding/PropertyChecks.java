@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 import io.macula.gossip.GossipConfigurationException;
+import io.macula.gossip.feature.Advisory;
 import io.macula.gossip.service.config.KeyChecks;
 import io.macula.gossip.support.Standalone;
-import io.macula.gossip.support.logging.Advisory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.support.WarningSource;
-import io.macula.gossip.support.context.OptionalClass;
-import io.macula.gossip.support.logging.Advisory;
+import io.macula.gossip.feature.Advisory;
+import io.macula.gossip.feature.OptionalClass;
+import io.macula.gossip.feature.WarningSource;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

@@ -5,8 +5,8 @@ import io.macula.gossip.Internal;
 import io.macula.gossip.ServiceMetadata;
 import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.autoconfigure.metadata.WebServerMetadata;
+import io.macula.gossip.feature.Advisory;
 import io.macula.gossip.support.Standalone;
-import io.macula.gossip.support.logging.Advisory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

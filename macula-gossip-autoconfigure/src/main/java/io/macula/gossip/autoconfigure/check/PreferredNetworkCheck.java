@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipInterface;
 import io.macula.gossip.Internal;
+import io.macula.gossip.feature.Advisory;
+import io.macula.gossip.feature.WarningSource;
 import io.macula.gossip.support.ServiceInternals;
-import io.macula.gossip.support.WarningSource;
-import io.macula.gossip.support.logging.Advisory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

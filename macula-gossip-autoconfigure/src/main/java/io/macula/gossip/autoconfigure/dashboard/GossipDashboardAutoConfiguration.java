@@ -5,7 +5,7 @@ import io.macula.gossip.actuate.GossipDashboardEndpoint;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnWebEndpoint;
 import io.macula.gossip.autoconfigure.condition.NotScanned;
-import io.macula.gossip.support.WarningSource;
+import io.macula.gossip.feature.WarningSource;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.RuntimeHints;

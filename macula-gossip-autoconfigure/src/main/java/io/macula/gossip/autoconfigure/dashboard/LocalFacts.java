@@ -8,7 +8,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.actuate.GossipDashboardEndpoint;
 import io.macula.gossip.actuate.InstanceFacts;
-import io.macula.gossip.leader.Leadership;
+import io.macula.gossip.feature.LeaderView;
 import io.macula.gossip.support.Mocks;
 
 import org.springframework.beans.factory.DisposableBean;
@@ -46,7 +46,7 @@ final class LocalFacts implements SmartInitializingSingleton, DisposableBean {
 	}
 
 	InstanceFacts in(GossipClusterService service) {
-		Leadership leadership = this.context.getBeanProvider(Leadership.class).getIfUnique();
+		LeaderView leadership = this.context.getBeanProvider(LeaderView.class).getIfUnique();
 		boolean primary = this.context.getBeanProvider(GossipClusterService.class).getIfUnique() == service;
 		return new InstanceFacts(System.currentTimeMillis() - this.context.getStartupDate(),
 				primary && leadership != null && leadership.isLeader(),

@@ -6,7 +6,6 @@ import java.util.Set;
 
 import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
-import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.support.Standalone;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +74,7 @@ class GossipDisabledFailureAnalyzer extends AbstractInjectionFailureAnalyzer<NoS
 				wanted.getSimpleName());
 		String optional = " To make the bean optional, inject an ObjectProvider<%s>.".formatted(wanted.getSimpleName());
 		boolean off = feature != null && !feature.isOn(TestEnvironment.binder(this.environment))
-				&& !(wanted == Leadership.class && Standalone.isRequested(this.environment));
+				&& !(wanted.getName().equals(OWN + "leader.Leadership") && Standalone.isRequested(this.environment));
 		if ((feature != null || CORE.contains(wanted.getName())) && !FeatureSwitch.GOSSIP.isOn(this.environment)) {
 			return new FailureAnalysis(needs + "macula.gossip.enabled=false removes that bean.",
 					"Set macula.gossip.standalone=true instead to run without a cluster, or macula.gossip.auto-startup=false to create all beans but start nothing."

@@ -10,7 +10,6 @@ import java.util.function.BiConsumer;
 
 import io.macula.gossip.GossipListener;
 import io.macula.gossip.Internal;
-import io.macula.gossip.event.ClusterEventEnvelope;
 import io.macula.gossip.support.context.ContextDestruction;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -26,6 +25,7 @@ import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.event.ContextClosedEvent;
@@ -199,7 +199,7 @@ public class ContextTree implements ApplicationListener<ApplicationContextEvent>
 				throw ex;
 			}
 			logger.debug("Skipping a listener whose executor has shut down", ex);
-			if (event instanceof ClusterEventEnvelope && this.rejectionReported.compareAndSet(false, true)) {
+			if (event instanceof PayloadApplicationEvent && this.rejectionReported.compareAndSet(false, true)) {
 				logger.warn(
 						"An @Async listener misses the cluster events that arrive during shutdown, because its executor has stopped. Remove @Async if a stopping instance must handle them.");
 			}

@@ -2,6 +2,7 @@ package io.macula.gossip.autoconfigure.lifecycle;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -9,9 +10,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.Internal;
-import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.concurrent.Teardown;
-import io.macula.gossip.leader.runner.LeaderShutdown;
+import io.macula.gossip.feature.ShutdownParticipant;
 import io.macula.gossip.service.ServiceHooks;
 import org.jspecify.annotations.Nullable;
 
@@ -81,15 +81,10 @@ public class LeaveLast implements SmartLifecycle, SmartApplicationListener {
 		if (!service.isRunning() || !ServiceHooks.leaveLate(service)) {
 			return;
 		}
-		for (LeaderShutdown leader : singletons(LeaderShutdown.class).values()) {
-			if (leader.takeOver(service)) {
-				this.stops.add(leader::finish);
-			}
-		}
-		for (Broadcast broadcast : singletons(Broadcast.class).values()) {
-			if (broadcast.cluster() == service) {
-				broadcast.stopLate();
-				this.stops.add(broadcast::stop);
+		for (ShutdownParticipant participant : participants()) {
+			Runnable step = participant.takeOver(service);
+			if (step != null) {
+				this.stops.add(step);
 			}
 		}
 		this.stops.add(service::stop);
@@ -123,9 +118,9 @@ public class LeaveLast implements SmartLifecycle, SmartApplicationListener {
 		// A pool that is still running and busy has await-termination, and cuts nothing
 		// off
 		if (activeExecutors(false).stream().noneMatch((name) -> mayRunAJob(this.beans.getSingleton(name)))) {
-			singletons(LeaderShutdown.class).values().forEach(LeaderShutdown::destroyingExecutors);
+			participants().forEach(ShutdownParticipant::destroyingExecutors);
 		}
-		boolean jobs = singletons(LeaderShutdown.class).values().stream().anyMatch(LeaderShutdown::hasRunningJobs);
+		boolean jobs = participants().stream().anyMatch(ShutdownParticipant::hasRunningJobs);
 		List<String> executors = activeExecutors(jobs);
 		if ((jobs || !executors.isEmpty()) && this.beans instanceof DefaultSingletonBeanRegistry registry) {
 			registry.registerDisposableBean(AFTER_EXECUTORS, () -> Teardown.run(steps));
@@ -161,6 +156,13 @@ public class LeaveLast implements SmartLifecycle, SmartApplicationListener {
 		return (bean instanceof ThreadPoolTaskScheduler scheduler && scheduler.getActiveCount() > 0)
 				|| (bean instanceof ThreadPoolTaskExecutor executor && executor.getActiveCount() > 0)
 				|| (bean instanceof ThreadPoolExecutor pool && pool.getActiveCount() > 0);
+	}
+
+	private List<ShutdownParticipant> participants() {
+		return singletons(ShutdownParticipant.class).values()
+			.stream()
+			.sorted(Comparator.comparing(ShutdownParticipant::shutdownStage))
+			.toList();
 	}
 
 	private <T> Map<String, T> singletons(Class<T> type) {

@@ -10,7 +10,7 @@ import io.macula.gossip.Internal;
 import io.macula.gossip.autoconfigure.metadata.ServerMetadata;
 import io.macula.gossip.autoconfigure.metadata.WebServerMetadata;
 import io.macula.gossip.autoconfigure.metadata.WebServers;
-import io.macula.gossip.leader.runner.GossipLeadership;
+import io.macula.gossip.feature.ShutdownParticipant;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
@@ -89,9 +89,9 @@ public class ReadinessListener implements SmartApplicationListener {
 			if (event.getSource() == this.context) {
 				this.closing = true;
 				// The successor is elected while the drain blocks this event
-				this.context.getBeansOfType(GossipLeadership.class, false, false)
+				this.context.getBeansOfType(ShutdownParticipant.class, false, false)
 					.values()
-					.forEach(GossipLeadership::closing);
+					.forEach(ShutdownParticipant::closing);
 			}
 			if (this.servers.update(event.getSource(), false)) {
 				// Only the port is withdrawn, and a caller may just have chosen it

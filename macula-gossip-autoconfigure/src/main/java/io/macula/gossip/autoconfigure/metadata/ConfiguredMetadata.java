@@ -5,7 +5,7 @@ import java.util.Map;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.Internal;
-import io.macula.gossip.support.context.OptionalClass;
+import io.macula.gossip.feature.OptionalClass;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.bind.BindContext;

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
+import io.macula.gossip.feature.OptionalClass;
 import io.macula.gossip.net.IpLiteral;
-import io.macula.gossip.support.context.OptionalClass;
 
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.Internal;
 import io.macula.gossip.ServiceMetadata;
+import io.macula.gossip.feature.Advisory;
 import io.macula.gossip.net.ServiceAddresses;
-import io.macula.gossip.support.logging.Advisory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationContext;

@@ -1,9 +1,5 @@
 /**
- * Utilities for Spring's application context and the application's classes, shared by the
- * core and the integrations. {@code OptionalClass}, the most used, detects optional
- * libraries. {@code MethodAnnotations} speeds up the search for annotated methods, and
- * {@code ContextDestruction} runs a clean-up when a context ends. They are independent of
- * each other.
+ * Runs a clean-up when an application context ends.
  */
 @Internal
 @NullMarked

@@ -1,7 +1,6 @@
 /**
  * Keeps diagnostics from doing harm. Start at {@code LogText}, which sanitizes text from
- * other nodes so that it cannot forge a log line. {@code Advisory} runs the checks that
- * only warn, so that none can fail the application. {@code ListenerWatch} reports a
+ * other nodes so that it cannot forge a log line. {@code ListenerWatch} reports a
  * listener that blocks the delivery of events.
  */
 @Internal

@@ -277,6 +277,7 @@ class JavaLinkTests {
 	}
 
 	@Test
+	@Tag("slow")
 	@Tag("alone")
 	void shutdownShouldWaitOnlyBrieflyForAnUnresponsiveRemoteNode() throws Exception {
 		try (TestNode a = start("a");

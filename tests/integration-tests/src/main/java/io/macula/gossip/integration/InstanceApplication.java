@@ -18,12 +18,12 @@ import io.macula.gossip.NodeName;
 import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.event.ClusterEventsMissedEvent;
+import io.macula.gossip.feature.WarningSource;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
 import io.macula.gossip.service.diagnostics.ClusterHealth;
 import io.macula.gossip.support.ServiceInternals;
-import io.macula.gossip.support.WarningSource;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

@@ -2,7 +2,7 @@ package io.macula.gossip.contract.injection;
 
 import java.util.function.Consumer;
 
-import io.macula.gossip.contract.injection.InjectionContractTests.Price;
+import io.macula.gossip.contract.injection.InjectionContractIT.Price;
 import jakarta.servlet.Filter;
 
 import org.springframework.beans.factory.ListableBeanFactory;

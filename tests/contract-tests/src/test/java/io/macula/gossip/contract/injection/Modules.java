@@ -3,7 +3,7 @@ package io.macula.gossip.contract.injection;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import io.macula.gossip.contract.injection.InjectionContractTests.Price;
+import io.macula.gossip.contract.injection.InjectionContractIT.Price;
 import io.macula.gossip.event.ClusterEventPublisher;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.JacksonModule;

@@ -6,7 +6,7 @@ import java.util.Map;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.contract.injection.InjectionContractTests.Price;
+import io.macula.gossip.contract.injection.InjectionContractIT.Price;
 import io.macula.gossip.event.ClusterEventPublisher;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.JacksonModule;

@@ -276,7 +276,7 @@ public final class IntegrationsComparison {
 	private NodeProcess startElixir(String name, int epmdPort, String... arguments) {
 		List<String> command = new ArrayList<>(List.of("env", "ERL_EPMD_PORT=" + epmdPort, "elixir", "--name",
 				name + "@127.0.0.1", "--cookie", "comparison", "--erl", "-start_epmd false", "-r",
-				"macula-gossip-autoconfigure/src/test/resources/io/macula/gossip/beam/pubsub.exs",
+				"macula-gossip-features/macula-gossip-beam/src/test/resources/io/macula/gossip/beam/pubsub.exs",
 				"benchmarks/comparison/integrations/phoenix.exs"));
 		command.addAll(List.of(arguments));
 		return start(name, command);

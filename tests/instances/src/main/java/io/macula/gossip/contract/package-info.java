@@ -1,0 +1,4 @@
+/**
+ * Starts and observes the instances of the contracts.
+ */
+package io.macula.gossip.contract;
