@@ -272,7 +272,7 @@ class ArchitectureTests {
 			List<String> allowed = TOP_TO_BOTTOM.subList(TOP_TO_BOTTOM.indexOf(name), TOP_TO_BOTTOM.size());
 			List<Path> directories = Project.SOURCES.stream()
 				.map((sources) -> sources.resolve((ROOT + "." + name).replace('.', '/')))
-				.filter(Files::isDirectory)
+				.filter((directory) -> Files.exists(directory.resolve("package-info.java")))
 				.toList();
 			assertThat(directories).as("modules that contain the package (the module path allows only one)").hasSize(1);
 			Path directory = directories.get(0);

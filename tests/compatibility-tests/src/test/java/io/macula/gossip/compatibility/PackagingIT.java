@@ -43,7 +43,7 @@ class PackagingIT {
 
 	private static final String BOOT = FRAMEWORK + "|spring-boot(-autoconfigure)?";
 
-	private static final String LIBRARY = "macula-gossip-(core|autoconfigure)";
+	private static final String LIBRARY = "macula-gossip-(core|autoconfigure|events|cache|leader|discovery|beam|hazelcast)";
 
 	private final Node.Cluster cluster = new Node.Cluster(false);
 

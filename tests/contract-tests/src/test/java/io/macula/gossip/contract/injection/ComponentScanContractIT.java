@@ -44,7 +44,7 @@ class ComponentScanContractIT {
 		assertThat(Cluster.service(context).isRunning()).isTrue();
 		return List.of(context.getBeanDefinitionNames())
 			.stream()
-			.filter((name) -> !name.contains("ScanContractTests"))
+			.filter((name) -> !name.contains("ScanContractIT"))
 			.toList();
 	}
 
