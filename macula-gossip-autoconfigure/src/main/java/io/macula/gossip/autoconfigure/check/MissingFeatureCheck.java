@@ -62,7 +62,7 @@ public final class MissingFeatureCheck implements SmartInitializingSingleton {
 						.stream()
 						.anyMatch((value) -> StringUtils.hasText(value) && !value.equalsIgnoreCase("false"));
 			if (on) {
-				throw refusal(setting, "It needs a module that is missing.", module);
+				throw new GossipConfigurationException(setting, "It needs a module that is missing.", remedy(module));
 			}
 		}
 	}
@@ -76,8 +76,8 @@ public final class MissingFeatureCheck implements SmartInitializingSingleton {
 		for (FeatureModule module : missing) {
 			String annotation = module.annotation();
 			if (annotation != null && content.contains("Lio/macula/gossip/" + annotation + ";")) {
-				throw refusal("enabled", "%s uses @%s, which has no effect without its module."
-					.formatted(type.getName(), StringUtils.getFilename(annotation)), module);
+				throw new IllegalStateException("%s uses @%s, which has no effect without its module. %s"
+					.formatted(type.getName(), StringUtils.getFilename(annotation), remedy(module)));
 			}
 		}
 	}
@@ -93,9 +93,8 @@ public final class MissingFeatureCheck implements SmartInitializingSingleton {
 		}
 	}
 
-	private static GossipConfigurationException refusal(String setting, String problem, FeatureModule module) {
-		return new GossipConfigurationException(setting, problem,
-				"Add the dependency io.macula:%s, or macula-gossip-spring-boot-starter.".formatted(module.artifact()));
+	private static String remedy(FeatureModule module) {
+		return "Add the dependency io.macula:%s, or macula-gossip-spring-boot-starter.".formatted(module.artifact());
 	}
 
 }
