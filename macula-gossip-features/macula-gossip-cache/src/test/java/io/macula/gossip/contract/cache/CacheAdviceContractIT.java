@@ -18,6 +18,7 @@ import io.macula.gossip.event.ClusterEvent;
 import org.awaitility.Awaitility;
 import org.cache2k.jcache.provider.JCacheProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * configured application.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class CacheAdviceContractIT {
 
 	private final Cluster cluster = Cluster.inMemory();

@@ -27,6 +27,7 @@ import lombok.experimental.Delegate;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
  * evictions must reach the other instance, or the log must say why they cannot.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class CacheSetupContractIT {
 
 	private static final String DIRECT = "macula.gossip.cache.direct-evictions=true";

@@ -20,6 +20,7 @@ import org.awaitility.Awaitility;
 import org.cache2k.extra.spring.SpringCache2kCacheManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,7 @@ import static org.mockito.Mockito.spy;
  * proxied. A direct eviction reaches the other instance, or start-up fails.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class CacheWrappingContractIT {
 
 	private static final String PRICES = "macula.gossip.cache.names=prices";

@@ -7,6 +7,7 @@ import io.macula.gossip.contract.Broadcasts;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.Warnings;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * other, and neither logs a warning.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class CachingOffContractIT {
 
 	private static final String OFF = "spring.cache.type=none";

@@ -18,6 +18,7 @@ import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.LeadershipGrantedEvent;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -55,6 +56,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * executor runs it. The job can use the other beans until it has finished.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class JobCompletionContractIT {
 
 	private static final List<String> AWAIT_SCHEDULER = awaitTermination("scheduling");

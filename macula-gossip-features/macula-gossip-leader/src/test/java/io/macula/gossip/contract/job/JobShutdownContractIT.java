@@ -13,6 +13,7 @@ import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.LeadershipRevokedEvent;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * during that wait.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class JobShutdownContractIT {
 
 	private static final String TIMEOUT = "spring.lifecycle.timeout-per-shutdown-phase=2s";

@@ -21,6 +21,7 @@ import io.macula.gossip.testing.TestCertificates;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests nodes that link with an SSL bundle. Both sides present the key that the bundle
  * names, and a node accepts only the protocols that a server of its JVM would.
  */
+@Tag("slow")
 class CertificateContractIT {
 
 	private static final String PASSWORD = "changeit";

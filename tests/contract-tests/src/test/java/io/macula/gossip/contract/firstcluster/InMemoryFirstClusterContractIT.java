@@ -48,6 +48,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * in-memory network, every announcement comes from 127.0.0.1.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class InMemoryFirstClusterContractIT {
 
 	private static final String UNLINKED = "keeps announcing itself";
@@ -249,7 +250,6 @@ class InMemoryFirstClusterContractIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void whenALongIntervalDelaysTheLeaderShouldNameTheInterval(CapturedOutput output) {
 		try (Cluster cluster = Cluster.inMemory()) {
 			cluster.start(Application.class, "macula.gossip.leader.enabled=true", "macula.gossip.interval=30s");

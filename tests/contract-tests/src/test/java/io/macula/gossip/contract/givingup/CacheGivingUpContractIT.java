@@ -17,6 +17,7 @@ import io.macula.gossip.testing.Garbage;
 import io.macula.gossip.testing.GivingUp;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -47,6 +48,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests the results of cached methods that a caller gives up, and the caches that a
  * manager drops. The starter keeps nothing of them, and evictions still arrive.
  */
+@Tag("slow")
 class CacheGivingUpContractIT {
 
 	private static final Cluster cluster = Cluster.inMemory();

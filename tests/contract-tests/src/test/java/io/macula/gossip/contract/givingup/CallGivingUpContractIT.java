@@ -30,6 +30,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -55,6 +56,7 @@ import static org.mockito.Mockito.mockStatic;
  * A JVM node stands in for OTP here. {@code ElixirGivingUpContractIT} has the rows with a
  * real one.
  */
+@Tag("slow")
 class CallGivingUpContractIT {
 
 	private static final String APPLICATION = "orders";

@@ -24,6 +24,7 @@ import io.micrometer.core.instrument.logging.LoggingMeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import jakarta.servlet.ServletContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ import static org.mockito.Mockito.mock;
  * starter's beans, and builds its own beans as often.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class StubContractIT {
 
 	private static final String STARTED = "started";

@@ -42,6 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * </ul>
  * Pending calls and a lack of threads for responses fail none of the starter's own calls.
  */
+@Tag("slow")
 class LoadContractIT {
 
 	private static final int EVENTS = 20;
@@ -96,7 +97,6 @@ class LoadContractIT {
 
 	@ParameterizedTest
 	@MethodSource("loads")
-	@Tag("slow")
 	void yieldShouldLeaveOneLeader(Load load, Side side) {
 		begin(load, side);
 		this.sender.leadership().yield();
@@ -108,7 +108,6 @@ class LoadContractIT {
 
 	@ParameterizedTest
 	@MethodSource("loads")
-	@Tag("slow")
 	void stopShouldLeaveAFreshCacheAndALeader(Load load, Side side) {
 		begin(load, side);
 		List<CompletableFuture<PublishResult>> results = publishAndEvict();
@@ -128,7 +127,6 @@ class LoadContractIT {
 
 	@ParameterizedTest
 	@MethodSource("loads")
-	@Tag("slow")
 	void joiningInstanceShouldGetAFreshCacheAndTheSameLeader(Load load, Side side) {
 		begin(load, side);
 		Instance joining = start();

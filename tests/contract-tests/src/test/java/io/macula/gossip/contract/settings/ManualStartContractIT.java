@@ -9,6 +9,7 @@ import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.contract.settings.TestContexts.Plain;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import io.macula.gossip.testing.Loopback;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
  * refers to an unset variable. The start fails only if the default could reach more
  * hosts, or reach them with less protection.
  */
+@Tag("slow")
 class ManualStartContractIT {
 
 	private static final String UNSET = "=${PRODUCTION_VALUE}";

@@ -13,6 +13,7 @@ import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import io.macula.gossip.test.GossipTestNetwork;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * scheduler, one warning says why health is down, and names a fix that works.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class OwnSchedulerContractIT {
 
 	private static final String NAME = "gossipTaskScheduler";

@@ -17,6 +17,7 @@ import io.macula.gossip.event.PublishResult;
 import io.macula.gossip.testing.TestTransactions;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 /**
  * Tests events, evictions and readiness during a shortage of threads.
  */
+@Tag("slow")
 class DeliveryShortageContractIT extends AbstractShortageContract {
 
 	@Test

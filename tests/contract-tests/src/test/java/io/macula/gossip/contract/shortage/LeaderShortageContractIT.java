@@ -23,6 +23,7 @@ import io.macula.gossip.service.ServiceHooks;
 import io.macula.gossip.testing.Candidates;
 import io.macula.gossip.testing.ThreadShortage;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -50,6 +51,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests leadership events, jobs and stops during a shortage of threads.
  */
+@Tag("slow")
 class LeaderShortageContractIT extends AbstractShortageContract {
 
 	@Test
