@@ -57,7 +57,7 @@
 		<project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 		<argLine/>
 		<!-- Options for the test JVMs, except those of the timed, alone and fuzz tests -->
-		<test.argLine>-XX:TieredStopAtLevel=1</test.argLine>
+		<test.argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.argLine>
 		<test.forks>1</test.forks>
 		<failsafe.forks>${test.forks}</failsafe.forks>
 		<!-- The profile "full" overrides these to run all tests and checks -->

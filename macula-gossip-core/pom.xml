@@ -68,8 +68,6 @@
 						<id>default-test</id>
 						<configuration>
 							<excludedGroups>${excluded.groups},alone,timed</excludedGroups>
-							<!-- The parallel collector is faster for the simulations, which allocate heavily -->
-							<argLine>@{argLine} -Xshare:auto -XX:+UseParallelGC ${test.argLine}</argLine>
 							<!-- most tests wait most of the time -->
 							<forkCount>${test.forks}</forkCount>
 						</configuration>

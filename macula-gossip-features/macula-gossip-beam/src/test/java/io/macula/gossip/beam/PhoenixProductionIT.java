@@ -23,6 +23,7 @@ import io.macula.gossip.testing.Unix;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
  */
 @RequiresBeam
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class PhoenixProductionIT {
 
 	private static final String LISTED = "macula.gossip.erlang-nodes=shop@127.0.0.1";

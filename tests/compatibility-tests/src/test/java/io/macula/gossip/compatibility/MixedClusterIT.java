@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import io.macula.gossip.testing.Baseline;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +109,7 @@ class MixedClusterIT {
 	@ParameterizedTest
 	@CsvSource({ "true", "false" })
 	@Requires(Baseline.class)
+	@Tag("slow")
 	void nodesShouldFindEachOtherThroughAConfiguredPeerThatRunsADifferentRelease(boolean baselineSeed)
 			throws Exception {
 		Node.Cluster seeds = new Node.Cluster(true);

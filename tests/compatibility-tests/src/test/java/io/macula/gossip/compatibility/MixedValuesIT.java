@@ -10,6 +10,7 @@ import io.macula.gossip.testing.LoopbackApplications;
 import io.macula.gossip.testing.Project;
 import io.macula.gossip.testing.Requires;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * differently than within one version.
  */
 @Timeout(300)
+@Tag("slow")
 class MixedValuesIT {
 
 	private static final String APPLICATION = "io.macula.gossip.contract.value.ValueApplication";

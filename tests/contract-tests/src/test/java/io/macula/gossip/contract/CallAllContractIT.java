@@ -22,6 +22,7 @@ import io.macula.gossip.test.GossipTestNetwork;
 import io.macula.gossip.test.GossipTestNode;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -114,6 +115,7 @@ class CallAllContractIT {
 
 	@ParameterizedTest(name = "decorated: {0}")
 	@ValueSource(strings = { "nothing", "service", "messenger" })
+	@Tag("slow")
 	void joiningNodeShouldAlsoCallTheInstanceThatItFindsLate(String decorated) {
 		start(ORDERS, "usage=1", "macula.gossip.interval=30s");
 		GossipClusterService self = start(ORDERS, "usage=2", "macula.gossip.interval=30s");

@@ -23,6 +23,7 @@ import io.macula.gossip.testing.Sidecars;
 import org.assertj.core.api.SoftAssertions;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -52,6 +53,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * </ul>
  * gRPC, Hazelcast and Elixir have their rows in the modules that have their libraries.
  */
+@Tag("slow")
 class FirstLinkContractIT {
 
 	private static final Duration INTERVAL = Duration.ofMillis(600);

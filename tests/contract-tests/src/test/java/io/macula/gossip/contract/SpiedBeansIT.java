@@ -25,6 +25,7 @@ import io.macula.gossip.test.GossipTestNetwork;
 import io.macula.gossip.test.GossipTestNode;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -59,6 +60,7 @@ import static org.mockito.Mockito.only;
 @MockitoSpyBean(types = { GossipClusterService.class, Leadership.class, ClusterEventPublisher.class,
 		ReactiveClusterEventPublisher.class, ClusterCaches.class, PhoenixPubSub.class, ErlangRpc.class,
 		CacheManager.class })
+@Tag("slow")
 class SpiedBeansIT {
 
 	@Nested

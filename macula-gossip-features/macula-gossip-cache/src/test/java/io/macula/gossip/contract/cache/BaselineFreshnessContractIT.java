@@ -11,6 +11,7 @@ import io.macula.gossip.testing.LoopbackApplications;
 import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.Seed;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.context.ConfigurableApplicationContext;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * keep each other fresh, in each store.
  */
 @Requires(Baseline.class)
+@Tag("slow")
 class BaselineFreshnessContractIT {
 
 	private static final List<String> CHANGES = List.of("put", "put", Way.DIRECT_EVICT.name(), Way.CACHE_EVICT.name(),

@@ -21,6 +21,7 @@ import io.macula.gossip.event.ClusterEvent;
 import io.macula.gossip.event.ClusterEventPublisher;
 import io.macula.gossip.testing.TestTransactions;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that JCache's annotations evict on the other instances, and that a fill does not.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class JCacheAnnotationIT {
 
 	@ParameterizedTest

@@ -19,6 +19,7 @@ import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.testing.Seed;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * received. The seed fixes each thread's operations, but not their interleaving.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class RandomReadsContractIT {
 
 	private static final int THREADS = 6;

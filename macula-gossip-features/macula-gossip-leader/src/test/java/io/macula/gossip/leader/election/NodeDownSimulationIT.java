@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.leader.LeaderOnly;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link LeaderOnly} listeners of {@link NodeDownEvent}, on a virtual clock.
  */
+@Tag("slow")
 class NodeDownSimulationIT {
 
 	private SimulatedApplication application;

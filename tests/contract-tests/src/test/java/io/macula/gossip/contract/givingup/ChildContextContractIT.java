@@ -20,6 +20,7 @@ import io.macula.gossip.test.GossipTestNetwork;
 import io.macula.gossip.test.GossipTestNode;
 import io.macula.gossip.testing.Garbage;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -44,6 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * keeps nothing of the child, and the listeners of the parent and of the next child get
  * their events.
  */
+@Tag("slow")
 class ChildContextContractIT {
 
 	private static final String[] FEATURES = { "macula.gossip.cache.names=prices",

@@ -22,6 +22,7 @@ import io.macula.gossip.testing.RequiresBeam;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
  */
 @RequiresBeam
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class BeamInputContractIT {
 
 	private static final NodeName BEAM = NodeName.of("app@127.0.0.1");

@@ -19,6 +19,7 @@ import io.macula.gossip.testing.RequiresBeam;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @RequiresBeam
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class LargeInputContractIT {
 
 	private static final NodeName RECEIVER = NodeName.of("receiver@127.0.0.1");

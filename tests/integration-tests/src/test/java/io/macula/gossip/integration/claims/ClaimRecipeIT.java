@@ -15,6 +15,7 @@ import io.macula.gossip.testing.Project;
 import io.macula.gossip.testing.Requires;
 import io.macula.gossip.testing.Unix;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests the recipe of {@code claims.md} with PostgreSQL and three processes. Advisory
  * locks stop the worker at chosen items, so each fault happens at a known point.
  */
+@Tag("slow")
 class ClaimRecipeIT {
 
 	private static final int ITEMS = 1000;

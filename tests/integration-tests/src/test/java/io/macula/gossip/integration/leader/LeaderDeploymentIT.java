@@ -18,6 +18,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -45,6 +46,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for how often {@code @LeaderOnly} jobs run while instances are replaced.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class LeaderDeploymentIT {
 
 	private static final List<String> runs = new CopyOnWriteArrayList<>();

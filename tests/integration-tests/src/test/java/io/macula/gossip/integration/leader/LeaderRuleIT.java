@@ -20,6 +20,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,7 @@ import static org.mockito.Mockito.mock;
  * due but ran on no instance.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class LeaderRuleIT {
 
 	private static final List<String> runs = new CopyOnWriteArrayList<>();

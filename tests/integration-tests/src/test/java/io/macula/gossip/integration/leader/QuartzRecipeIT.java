@@ -14,6 +14,7 @@ import io.macula.gossip.leader.Leadership;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quartz.CronScheduleBuilder;
 import org.quartz.CronTrigger;
@@ -42,6 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests the two documented ways to run Quartz on several instances: with a clustered job
  * store and with an in-memory job store.
  */
+@Tag("slow")
 class QuartzRecipeIT {
 
 	private static final JobKey REPORT = JobKey.jobKey("report");
