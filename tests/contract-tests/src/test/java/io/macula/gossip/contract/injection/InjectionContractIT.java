@@ -41,7 +41,6 @@ import io.micrometer.observation.ObservationFilter;
 import io.micrometer.observation.ObservationRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,7 +74,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * latest when the node starts or the singletons exist. The registry is used once it
  * exists.
  */
-@Tag("slow")
+@org.junit.jupiter.api.Tag("slow")
 class InjectionContractIT {
 
 	private static final String[] FEATURES = { "macula.gossip.leader.enabled=true", "macula.gossip.cache.names=*",
