@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessageConverter;
-import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.ApplicationRunner;
@@ -26,12 +26,13 @@ public class AheadOfTimeApplication {
 
 	@Bean
 	JsonMapper mapperThatNeedsTheService(GossipClusterService service) {
-		return JsonMapper.builder().enable(JsonWriteFeature.WRITE_NUMBERS_AS_STRINGS).build();
+		return JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE).build();
 	}
 
 	@Bean
 	ApplicationRunner printJson(GossipMessageConverter converter) {
-		return (arguments) -> System.out.println("JSON: " + new String(converter.write(42), StandardCharsets.UTF_8));
+		return (arguments) -> System.out
+			.println("JSON: " + new String(converter.write(new Order(42)), StandardCharsets.UTF_8));
 	}
 
 	/**
@@ -40,6 +41,10 @@ public class AheadOfTimeApplication {
 	 */
 	public static void main(String[] arguments) {
 		SpringApplication.run(AheadOfTimeApplication.class, arguments);
+	}
+
+	record Order(int orderId) {
+
 	}
 
 }

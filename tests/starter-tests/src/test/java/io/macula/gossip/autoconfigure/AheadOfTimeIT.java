@@ -65,7 +65,7 @@ class AheadOfTimeIT {
 			application.awaitLine((line) -> line.contains("Starting AOT-processed"));
 			application.awaitLine((line) -> line.contains("other@127.0.0.1 is up"));
 			Awaitility.await().until(() -> other.getConnected().size() == 1);
-			Awaitility.await().until(() -> application.lines().contains("JSON: \"42\""));
+			Awaitility.await().until(() -> application.lines().contains("JSON: {\"order_id\":42}"));
 			GossipNode node = other.getNodes().get(0);
 			assertThat(node.application()).isEqualTo("orders");
 			assertThat(node.metadata()).containsEntry("zone", "north");
