@@ -125,9 +125,13 @@ class MissedEventContractIT {
 	@Test
 	void startShouldCauseOneReportHoweverManyInstancesPublish() {
 		try (Cluster real = Cluster.onLoopback()) {
-			List<ClusterEventPublisher> senders = Stream
-				.generate(() -> real.start(Shop.class, "spring.application.name=shop"))
+			List<ApplicationContext> running = Stream
+				.<ApplicationContext>generate(() -> real.start(Shop.class, "spring.application.name=shop"))
 				.limit(3)
+				.toList();
+			// A sender that is still joining would hold its event for the joiner
+			Awaitility.await().until(() -> running.stream().noneMatch((each) -> Cluster.service(each).isJoining()));
+			List<ClusterEventPublisher> senders = running.stream()
 				.map((context) -> context.getBean(ClusterEventPublisher.class))
 				.toList();
 			ApplicationContext joiner = real.start(Shop.class,
