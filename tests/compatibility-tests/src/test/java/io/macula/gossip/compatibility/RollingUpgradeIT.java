@@ -38,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Requires(Baseline.class)
 @Requires(Unix.class)
 @Timeout(480)
+@Tag("slow")
 class RollingUpgradeIT {
 
 	private final Node.Cluster cluster = new Node.Cluster(true);
@@ -78,7 +79,6 @@ class RollingUpgradeIT {
 
 	@ParameterizedTest
 	@CsvSource({ "true, job.other", "true, job.zone", "false, job.zone" })
-	@Tag("slow")
 	void lateCronCallShouldNotRepeatTheRunOfAnotherRelease(boolean upgrade, String property) throws Exception {
 		String[] job = { "--job.cron=*/5 * * * * *", "--" + property + "=Pacific/Chatham", "--job.late=true" };
 		Node first = start(upgrade ? Build.BASELINE : Build.CURRENT, job);
@@ -91,7 +91,6 @@ class RollingUpgradeIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void runsThatAreMissedWhileABaselineLeaderDiesShouldBeReported() throws Exception {
 		Node first = start(Build.BASELINE, "--job.cron=* * * * * *");
 		Node second = start(Build.CURRENT, "--job.cron=* * * * * *");
@@ -118,7 +117,6 @@ class RollingUpgradeIT {
 			secret=arn:aws:ssm:a accepted-secrets=new   | secret=new accepted-secrets=arn:aws:ssm:a
 			trust-open-cluster=false                    | secret=new distribution.accepted-cookies=macula
 			""")
-	@Tag("slow")
 	void upgradeStepShouldKeepOneLeader(String before, String after) throws Exception {
 		Node.Cluster open = new Node.Cluster(false);
 		for (Build build : List.of(Build.BASELINE, Build.CURRENT)) {
@@ -136,7 +134,6 @@ class RollingUpgradeIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void leaderWithoutAJobShouldYieldOnceToABaselineNodeThatHasIt() throws Exception {
 		Node web = start(Build.CURRENT, "--job.cron=-");
 		Node worker = start(Build.BASELINE, "--job.cron=* * * * * *");
@@ -147,7 +144,6 @@ class RollingUpgradeIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void sampleShouldTakeOverFromTheSampleOfTheBaseline() throws Exception {
 		for (Build build : List.of(Build.BASELINE, Build.CURRENT)) {
 			List<String> command = ApplicationProcess.javaWith(build.jar("sample-app").toString(),
