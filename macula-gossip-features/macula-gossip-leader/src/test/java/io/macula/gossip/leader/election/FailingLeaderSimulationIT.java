@@ -37,7 +37,9 @@ class FailingLeaderSimulationIT {
 				.filteredOn((instance) -> instance.node.isLeader())
 				.singleElement()
 				.matches((leader) -> faults.applyAsInt(leader) == all.stream().mapToInt(faults).min().orElseThrow());
-			assertThat(grants(application)).as("seed %d", seed).isLessThanOrEqualTo(all.size());
+			// The leader may yield before it learns that its successor is unhealthy too
+			int needless = all.stream().anyMatch((instance) -> !instance.node.healthy) ? 1 : 0;
+			assertThat(grants(application)).as("seed %d", seed).isLessThanOrEqualTo(all.size() + needless);
 			application.history.check(application.cluster.millis() - 5_000);
 		}
 	}
