@@ -1,12 +1,8 @@
 package io.macula.gossip.beam;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Stream;
-
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.LoopbackApplications;
 import org.awaitility.Awaitility;
 
 import org.springframework.boot.WebApplicationType;
@@ -18,37 +14,25 @@ import org.springframework.context.ConfigurableApplicationContext;
  * A test cluster of Spring applications in this JVM and Elixir nodes in child processes.
  * All use the loopback interface.
  */
-final class ElixirCluster implements AutoCloseable {
+final class ElixirCluster extends LoopbackApplications {
 
 	static final NodeName ELIXIR = NodeName.of("shop@127.0.0.1");
 
-	private final int port = Loopback.freePort();
-
-	private final int epmdPort = Loopback.freePort();
-
-	private final List<ConfigurableApplicationContext> applications = new ArrayList<>();
-
-	private final List<ElixirNode> nodes = new ArrayList<>();
-
 	private ElixirNode elixir;
 
-	ConfigurableApplicationContext start(String name, Class<?> source, String... properties) {
-		return start(name, new SpringApplicationBuilder(source), properties);
-	}
-
-	ConfigurableApplicationContext start(String name, SpringApplicationBuilder application, String... properties) {
-		ConfigurableApplicationContext context = application.web(WebApplicationType.NONE)
-			.properties(properties(name))
-			.registerShutdownHook(false)
-			.run(Stream.of(properties).map((property) -> "--" + property).toArray(String[]::new));
-		this.applications.add(context);
-		return context;
+	/**
+	 * Start an application whose node has the given name.
+	 */
+	@Override
+	public ConfigurableApplicationContext start(String name, SpringApplicationBuilder application,
+			String... properties) {
+		return run(application.web(WebApplicationType.NONE).properties(properties(name)), properties);
 	}
 
 	String[] properties(String name) {
 		return new String[] { "macula.gossip.auto-startup=true", "macula.gossip.node-name=" + name + "@127.0.0.1",
-				"macula.gossip.interfaces=127.0.0.1", "macula.gossip.ttl=0", "macula.gossip.port=" + this.port,
-				"macula.gossip.distribution.epmd-port=" + this.epmdPort, "macula.gossip.distribution.cookie=shared",
+				"macula.gossip.interfaces=127.0.0.1", "macula.gossip.ttl=0", "macula.gossip.port=" + port(),
+				"macula.gossip.distribution.epmd-port=" + epmdPort(), "macula.gossip.distribution.cookie=shared",
 				"macula.gossip.phoenix.pubsub=MyApp.PubSub", "management.endpoints.web.exposure.include=gossip" };
 	}
 
@@ -60,8 +44,8 @@ final class ElixirCluster implements AutoCloseable {
 	}
 
 	ElixirNode startElixir(NodeName name) throws InterruptedException {
-		ElixirNode node = new ElixirNode(name, this.epmdPort);
-		this.nodes.add(node);
+		ElixirNode node = new ElixirNode(name, epmdPort());
+		onClose(node::close);
 		return node;
 	}
 
@@ -82,7 +66,7 @@ final class ElixirCluster implements AutoCloseable {
 		node.eval(
 				("{:ok, socket} = :gen_udp.open(0, active: false, ip: {127, 0, 0, 1}, multicast_if: {127, 0, 0, 1}, multicast_ttl: 0); "
 						+ ":timer.apply_interval(200, :gen_udp, :send, [socket, {230, 1, 1, 251}, %d, \"MACULA_GOSSIP:#{node()}\"])")
-					.formatted(this.port));
+					.formatted(port()));
 	}
 
 	void connect(ApplicationContext context) {
@@ -100,18 +84,8 @@ final class ElixirCluster implements AutoCloseable {
 		this.elixir.await(code, expected);
 	}
 
-	int epmdPort() {
-		return this.epmdPort;
-	}
-
 	void killElixir() throws InterruptedException {
 		this.elixir.kill();
-	}
-
-	@Override
-	public void close() {
-		this.nodes.forEach(ElixirNode::close);
-		this.applications.forEach(ConfigurableApplicationContext::close);
 	}
 
 }

@@ -13,7 +13,7 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeUpEvent;
-import io.macula.gossip.contract.LinkedApplications;
+import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.test.GossipTestCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -43,7 +43,7 @@ class HazelcastDiscoveryIT {
 
 	private static final String ENABLED = "macula.gossip.hazelcast.enabled=true";
 
-	private final LinkedApplications cluster = new LinkedApplications();
+	private final Cluster cluster = Cluster.onLoopback();
 
 	@TempDir
 	private Path directory;
@@ -75,12 +75,10 @@ class HazelcastDiscoveryIT {
 		// that this early start does no harm. The application must still receive every
 		// NodeUpEvent. It must not be reported as ready too early. It must publish its
 		// HTTP port once the web server has started.
-		assertThat(file.getBean(Application.class).up).contains(LinkedApplications.name(plain));
+		assertThat(file.getBean(Application.class).up).contains(Cluster.name(plain));
 		assertThat(bean.getBean(WithConfigBean.class).earlyState).isEqualTo("running, not ready");
-		assertThat(plain.getBean(GossipClusterService.class)
-			.getNode(LinkedApplications.name(bean))
-			.orElseThrow()
-			.metadata()).containsKey("http.port");
+		assertThat(plain.getBean(GossipClusterService.class).getNode(Cluster.name(bean)).orElseThrow().metadata())
+			.containsKey("http.port");
 	}
 
 	@ParameterizedTest

@@ -5,7 +5,7 @@ import java.time.Duration;
 
 import com.hazelcast.core.HazelcastInstance;
 import io.macula.gossip.GossipClusterService;
-import io.macula.gossip.contract.LinkedApplications;
+import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.hazelcast.HazelcastDiscoveryIT.Application;
 import io.macula.gossip.testing.FirstLink;
 import io.macula.gossip.testing.FirstLink.Timing;
@@ -30,7 +30,7 @@ class HazelcastFirstLinkContractIT {
 
 	private static final String ENABLED = "macula.gossip.hazelcast.enabled=true";
 
-	private final LinkedApplications cluster = new LinkedApplications();
+	private final Cluster cluster = Cluster.onLoopback();
 
 	private final Sidecars sidecars = new Sidecars();
 

@@ -5,16 +5,18 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
+import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.IsolatedThreads;
 import io.macula.gossip.service.GossipClusterBuilderCustomizer;
 import io.macula.gossip.test.GossipTestNetwork;
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.LoopbackApplications;
 import org.awaitility.Awaitility;
 import org.mockito.Answers;
 import org.mockito.MockedStatic;
@@ -32,9 +34,10 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mockStatic;
 
 /**
- * Starts several applications in this JVM and connects them in an isolated cluster.
+ * Adds to the launcher what needs the library: a network in memory, and waits for links
+ * and leaders.
  */
-public final class Cluster implements AutoCloseable {
+public class Cluster extends LoopbackApplications {
 
 	/** By name, because the tests of the leader's module depend on this one. */
 	private static final String LEADERSHIP = "io.macula.gossip.leader.Leadership";
@@ -43,31 +46,48 @@ public final class Cluster implements AutoCloseable {
 
 	private final Deque<ConfigurableApplicationContext> contexts = new ConcurrentLinkedDeque<>();
 
-	private final int epmdPort;
+	/** The services of the named applications whose links are awaited. */
+	private final List<GossipClusterService> named = new CopyOnWriteArrayList<>();
 
-	private Cluster(GossipClusterBuilderCustomizer network, int epmdPort) {
+	/**
+	 * Create a cluster on the loopback interface.
+	 */
+	protected Cluster() {
+		this.network = (builder) -> builder.interfaces(Loopback.INTERFACES)
+			.ttl(0)
+			.port(port())
+			.links((links) -> links.setEpmdPort(epmdPort()));
+	}
+
+	private Cluster(GossipTestNetwork network) {
 		this.network = network;
-		this.epmdPort = epmdPort;
 	}
 
 	public static Cluster inMemory() {
-		return new Cluster(new GossipTestNetwork(), 0);
+		return new Cluster(new GossipTestNetwork());
 	}
 
 	public static Cluster onLoopback() {
-		int port = Loopback.freePort();
-		int epmdPort = Loopback.freePort();
-		return new Cluster((builder) -> builder.interfaces(List.of("127.0.0.1"))
-			.ttl(0)
-			.port(port)
-			.links((links) -> links.setEpmdPort(epmdPort)), epmdPort);
+		return new Cluster();
 	}
 
 	/**
-	 * Return the EPMD port of a cluster that was created with {@link #onLoopback()}.
+	 * Start an application with a name and the {@link #common() common properties}, and
+	 * wait until it is connected with the others that were started in this way.
 	 */
-	public int epmdPort() {
-		return this.epmdPort;
+	@Override
+	public ConfigurableApplicationContext start(String name, Class<?> source, String... properties) {
+		ConfigurableApplicationContext context = startUnconnected(name, source, properties);
+		this.named.add(service(context));
+		this.named.removeIf((service) -> !service.isRunning());
+		Awaitility.await()
+			.until(() -> this.named.stream()
+				.allMatch((service) -> service.getTrustedNodes().size() >= this.named.size()));
+		return context;
+	}
+
+	public ConfigurableApplicationContext startUnconnected(String name, Class<?> source, String... properties) {
+		return super.start(name, source, properties);
 	}
 
 	public ConfigurableApplicationContext start(Class<?> source, String... properties) {
@@ -80,8 +100,8 @@ public final class Cluster implements AutoCloseable {
 	 */
 	public ConfigurableApplicationContext start(Class<?> source, Consumer<GenericApplicationContext> beans,
 			String... properties) {
-		ConfigurableApplicationContext context = configure(new SpringApplicationBuilder(source), beans)
-			.run(Stream.of(properties).map("--"::concat).toArray(String[]::new));
+		ConfigurableApplicationContext context = run(configure(new SpringApplicationBuilder(source), beans),
+				properties);
 		awaitLinks();
 		return context;
 	}
@@ -97,6 +117,7 @@ public final class Cluster implements AutoCloseable {
 				context.registerBean("network", GossipClusterBuilderCustomizer.class, () -> this.network::customize);
 			}
 			this.contexts.push(context);
+			onClose(context::close);
 		};
 		return builder.initializers(initializer)
 			.properties("macula.gossip.node-name=node%d@127.0.0.1".formatted(this.contexts.size()))
@@ -173,9 +194,8 @@ public final class Cluster implements AutoCloseable {
 		return ReflectionTestUtils.invokeMethod(context.getBean("gossipHealthContributor"), "health").toString();
 	}
 
-	@Override
-	public void close() {
-		this.contexts.forEach(ConfigurableApplicationContext::close);
+	public static NodeName name(ApplicationContext context) {
+		return service(context).getNodeName();
 	}
 
 }

@@ -5,9 +5,9 @@ import java.util.List;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.sample.SampleApplication;
-import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.LoopbackApplications;
 
-import org.springframework.boot.SpringApplication;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.web.server.servlet.context.ServletWebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.client.RestClient;
@@ -15,23 +15,13 @@ import org.springframework.web.client.RestClient;
 /**
  * Runs instances of the sample in this JVM, as one cluster on the loopback interface.
  */
-public final class LinkedNodes implements AutoCloseable {
+public final class LinkedNodes extends LoopbackApplications {
 
 	/**
 	 * The Erlang cookie. It must match the cookie of {@code BeamNode}, so that Erlang
 	 * nodes can join this cluster.
 	 */
 	private static final String COOKIE = "epmdtests";
-
-	private final int port = Loopback.freePort();
-
-	private final int epmdPort = Loopback.freePort();
-
-	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
-
-	public int epmdPort() {
-		return this.epmdPort;
-	}
 
 	/**
 	 * Start a node.
@@ -53,18 +43,16 @@ public final class LinkedNodes implements AutoCloseable {
 		List<String> all = new ArrayList<>(arguments(name));
 		all.add("--server.port=" + webPort);
 		all.addAll(List.of(arguments));
-		ConfigurableApplicationContext context = SpringApplication.run(SampleApplication.class,
-				all.toArray(String[]::new));
-		this.contexts.add(context);
-		return context;
+		return run(new SpringApplicationBuilder(SampleApplication.class),
+				all.stream().map((argument) -> argument.substring("--".length())).toArray(String[]::new));
 	}
 
 	/**
 	 * Return the arguments with which a separate process joins this cluster.
 	 */
 	public List<String> arguments(String name) {
-		return List.of("--macula.gossip.node-name=" + name, "--macula.gossip.port=" + this.port,
-				"--macula.gossip.interfaces=127.0.0.1", "--macula.gossip.distribution.epmd-port=" + this.epmdPort,
+		return List.of("--macula.gossip.node-name=" + name, "--macula.gossip.port=" + port(),
+				"--macula.gossip.interfaces=127.0.0.1", "--macula.gossip.distribution.epmd-port=" + epmdPort(),
 				"--macula.gossip.distribution.cookie=" + COOKIE, "--server.address=127.0.0.1");
 	}
 
@@ -79,11 +67,6 @@ public final class LinkedNodes implements AutoCloseable {
 	public static String address(ConfigurableApplicationContext context) {
 		int port = ((ServletWebServerApplicationContext) context).getWebServer().getPort();
 		return "http://127.0.0.1:" + port + "/";
-	}
-
-	@Override
-	public void close() {
-		this.contexts.forEach(ConfigurableApplicationContext::close);
 	}
 
 }

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import io.macula.gossip.contract.Cluster;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.testing.Loopback;
+import io.macula.gossip.testing.LoopbackApplications;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -18,11 +19,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  * The cluster of applications that tests one {@link Row}. Each cluster uses its own ports
  * on the loopback interface.
  */
-final class RowCluster implements AutoCloseable {
-
-	private final String port = freePort();
-
-	private final String epmdPort = freePort();
+final class RowCluster extends LoopbackApplications {
 
 	private final String sharedPort = freePort();
 
@@ -42,27 +39,23 @@ final class RowCluster implements AutoCloseable {
 	}
 
 	void startWithSetting() {
-		start(this.row.properties(freePort(), this.sharedPort, this.port)
-			.stream()
-			.map("--"::concat)
-			.toArray(String[]::new));
+		start(this.row.properties(freePort(), this.sharedPort, String.valueOf(port())).stream().toArray(String[]::new));
 	}
 
-	void start(String... arguments) {
+	void start(String... properties) {
 		SpringApplicationBuilder builder = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
-			.registerShutdownHook(false)
 			.properties("spring.config.name=none", "spring.main.keep-alive=true", "spring.main.banner-mode=off",
 					"spring.application.name=orders", "spring.cloud.discovery.enabled=false",
 					"spring.cloud.loadbalancer.enabled=false", "macula.gossip.leader.enabled=true",
-					"macula.gossip.interfaces=127.0.0.1", "macula.gossip.ttl=0", "macula.gossip.port=" + this.port,
-					"macula.gossip.distribution.epmd-port=" + this.epmdPort);
+					"macula.gossip.interfaces=127.0.0.1", "macula.gossip.ttl=0", "macula.gossip.port=" + port(),
+					"macula.gossip.distribution.epmd-port=" + epmdPort());
 		if (!this.row.has("open")) {
 			builder.properties("macula.gossip.secret=a long random text");
 		}
 		if (this.row.has("distribution.ssl.bundle=links")) {
 			bundle(this.keyStore).forEach(builder::properties);
 		}
-		ConfigurableApplicationContext context = builder.run(arguments);
+		ConfigurableApplicationContext context = run(builder, properties);
 		this.contexts.add(context);
 		if (this.row.has("auto-startup=false")) {
 			Cluster.service(context).start();
@@ -99,11 +92,6 @@ final class RowCluster implements AutoCloseable {
 	@Override
 	public String toString() {
 		return this.contexts.stream().map((context) -> Cluster.service(context).getNodes()).toList().toString();
-	}
-
-	@Override
-	public void close() {
-		this.contexts.forEach(ConfigurableApplicationContext::close);
 	}
 
 	@EnableAutoConfiguration(excludeName = { "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
