@@ -8,7 +8,7 @@
 	</module>
 	<!-- Internal lists of constants whose names need no comment -->
 	<module name="com.puppycrawl.tools.checkstyle.filters.SuppressionSingleFilter">
-		<property name="files" value="(CacheLibrary|CloudLibrary|FeatureModule|FeatureSwitch|Operation|OptionalClass|RateLimitedLog)\.java"/>
+		<property name="files" value="(CacheLibrary|CloudLibrary|FeatureModule|Operation|OptionalClass|RateLimitedLog)\.java"/>
 		<property name="checks" value="JavadocVariable"/>
 	</module>
 	<module name="com.puppycrawl.tools.checkstyle.TreeWalker">

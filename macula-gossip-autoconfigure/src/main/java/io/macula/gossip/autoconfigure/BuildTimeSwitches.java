@@ -39,9 +39,8 @@ public final class BuildTimeSwitches implements BeanFactoryInitializationAotProc
 			.allMatch((type) -> beans.getBeanNamesForType(type, true, false).length == 0)) {
 			return null;
 		}
-		String enabled = Stream.of(FeatureSwitch.values())
-			.filter((feature) -> feature.isOn(environment(beans)))
-			.map(FeatureSwitch::name)
+		String enabled = switches(beans).filter((feature) -> feature.isOn(environment(beans)))
+			.map(FeatureSwitch::setting)
 			.collect(Collectors.joining(","));
 		return (generation,
 				code) -> code.addInitializer(code.getMethods()
@@ -58,23 +57,25 @@ public final class BuildTimeSwitches implements BeanFactoryInitializationAotProc
 	 */
 	public static void register(ConfigurableListableBeanFactory beans, String enabled) {
 		BeanFactoryPostProcessor check = (factory) -> Advisory.check("the settings that AOT processing has fixed",
-				() -> compare(environment(factory), List.of(enabled.split(","))));
+				() -> compare(factory, List.of(enabled.split(","))));
 		beans.registerSingleton("gossipBuildTimeSwitches", check);
 	}
 
-	private static void compare(Environment environment, List<String> enabled) {
+	private static void compare(ConfigurableListableBeanFactory beans, List<String> enabled) {
+		Environment environment = environment(beans);
 		if (!FeatureSwitch.GOSSIP.isOn(environment)) {
-			if (enabled.contains(FeatureSwitch.GOSSIP.name())) {
+			if (enabled.contains(FeatureSwitch.GOSSIP.setting())) {
 				logger.warn(
 						"AOT processing fixed macula.gossip.enabled as on. The node does not start, but its beans exist. Use macula.gossip.auto-startup=false at run time.");
 			}
 			return;
 		}
-		for (FeatureSwitch feature : FeatureSwitch.values()) {
-			boolean built = enabled.contains(feature.name());
-			if (feature == FeatureSwitch.LEADER && !built && Standalone.isRequested(environment)) {
+		for (FeatureSwitch feature : switches(beans).toList()) {
+			boolean built = enabled.contains(feature.setting());
+			if (feature.standaloneNote() != null && !built && Standalone.isRequested(environment)) {
 				logger.info(
-						"AOT processing fixed macula.gossip.leader.enabled as off, so this standalone instance has no Leadership bean and gets no LeadershipGrantedEvent. If it needs them, set that property at build time.");
+						"AOT processing fixed %s as off, so this standalone instance %s. If it needs them, set that property at build time."
+							.formatted(feature.setting(), feature.standaloneNote()));
 			}
 			else if (built != feature.isOn(environment) && !(built && feature.turnsOffAtRunTime())) {
 				logger.warn(
@@ -86,6 +87,10 @@ public final class BuildTimeSwitches implements BeanFactoryInitializationAotProc
 
 	private static Environment environment(BeanFactory beans) {
 		return beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class);
+	}
+
+	private static Stream<FeatureSwitch> switches(ConfigurableListableBeanFactory beans) {
+		return Stream.concat(Stream.of(FeatureSwitch.GOSSIP), FeatureSwitch.all(beans.getBeanClassLoader()));
 	}
 
 }

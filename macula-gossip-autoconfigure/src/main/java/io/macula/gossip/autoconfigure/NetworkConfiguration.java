@@ -1,7 +1,6 @@
 package io.macula.gossip.autoconfigure;
 
 import io.macula.gossip.GossipPeerSource;
-import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.service.ServiceHooks;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -9,7 +8,6 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Role;
-import org.springframework.core.env.Environment;
 
 /**
  * What the network needs beyond the properties' values: the application's peer sources,
@@ -19,11 +17,12 @@ import org.springframework.core.env.Environment;
 class NetworkConfiguration {
 
 	@Bean
-	BuilderPart gossipNetworkPart(GossipProperties properties, Environment environment,
-			ObjectProvider<GossipPeerSource> peerSources, ObjectProvider<SslBundles> sslBundles) {
+	BuilderPart gossipNetworkPart(GossipProperties properties, ObjectProvider<GossipPeerSource> peerSources,
+			ObjectProvider<SslBundles> sslBundles) {
 		return (builder) -> {
 			builder.peerSources(peerSources.orderedStream().toList());
-			if (FeatureSwitch.PHOENIX.isOn(environment)) {
+			String pubSub = properties.getPhoenix().getPubsub();
+			if (pubSub != null && !pubSub.equalsIgnoreCase("false")) {
 				ServiceHooks.usePhoenix(builder);
 			}
 			DistributionProperties.Ssl ssl = properties.getDistribution().getSsl();

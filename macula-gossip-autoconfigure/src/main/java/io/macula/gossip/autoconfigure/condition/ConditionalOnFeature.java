@@ -19,16 +19,19 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @Conditional(ConditionalOnFeature.OnFeature.class)
 public @interface ConditionalOnFeature {
 
-	FeatureSwitch value();
+	/**
+	 * The switch's setting.
+	 */
+	String value();
 
 	@Internal
 	class OnFeature extends SpringBootCondition {
 
 		@Override
 		public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-			FeatureSwitch feature = metadata.getAnnotations()
-				.get(ConditionalOnFeature.class)
-				.getEnum("value", FeatureSwitch.class);
+			FeatureSwitch feature = FeatureSwitch.named(
+					metadata.getAnnotations().get(ConditionalOnFeature.class).getString("value"),
+					context.getClassLoader());
 			boolean on = feature.isOn(context.getEnvironment());
 			return new ConditionOutcome(on, feature.setting() + " turns this feature " + (on ? "on" : "off"));
 		}

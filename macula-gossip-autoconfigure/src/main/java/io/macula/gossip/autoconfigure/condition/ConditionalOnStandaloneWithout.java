@@ -23,16 +23,19 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @Conditional(ConditionalOnStandaloneWithout.OnStandaloneWithout.class)
 public @interface ConditionalOnStandaloneWithout {
 
-	FeatureSwitch value();
+	/**
+	 * The switch's setting.
+	 */
+	String value();
 
 	@Internal
 	class OnStandaloneWithout extends SpringBootCondition {
 
 		@Override
 		public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-			FeatureSwitch feature = metadata.getAnnotations()
-				.get(ConditionalOnStandaloneWithout.class)
-				.getEnum("value", FeatureSwitch.class);
+			FeatureSwitch feature = FeatureSwitch.named(
+					metadata.getAnnotations().get(ConditionalOnStandaloneWithout.class).getString("value"),
+					context.getClassLoader());
 			boolean standalone = FeatureSwitch.flag(TestEnvironment.binder(context.getEnvironment()),
 					Standalone.PROPERTY, false);
 			boolean on = feature.isOn(context.getEnvironment());

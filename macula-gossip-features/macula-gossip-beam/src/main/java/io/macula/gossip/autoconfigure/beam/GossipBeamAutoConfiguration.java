@@ -7,7 +7,6 @@ import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnStandaloneWithout;
-import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.event.BroadcastMetrics;
 import io.macula.gossip.autoconfigure.lifecycle.LateBeans;
@@ -58,7 +57,7 @@ public final class GossipBeamAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnFeature(FeatureSwitch.PHOENIX)
+	@ConditionalOnFeature(BeamSwitches.PHOENIX)
 	@ConditionalOnSingleCandidate(GossipClusterService.class)
 	@ConditionalOnMissingBean(value = PhoenixPubSub.class, ignored = StandalonePubSub.class)
 	GossipPhoenixPubSub gossipPhoenixPubSub(GossipClusterService cluster, GossipProperties properties,
@@ -71,7 +70,7 @@ public final class GossipBeamAutoConfiguration {
 
 	@Bean
 	@Fallback
-	@ConditionalOnStandaloneWithout(FeatureSwitch.PHOENIX)
+	@ConditionalOnStandaloneWithout(BeamSwitches.PHOENIX)
 	@ConditionalOnMissingBean(PhoenixPubSub.class)
 	StandalonePubSub gossipStandalonePubSub() {
 		return new StandalonePubSub();
@@ -84,7 +83,7 @@ public final class GossipBeamAutoConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
 	@NotScanned
-	@ConditionalOnFeature(FeatureSwitch.PHOENIX)
+	@ConditionalOnFeature(BeamSwitches.PHOENIX)
 	@ConditionalOnClass(MeterBinder.class)
 	static class MetricsConfiguration {
 

@@ -13,7 +13,6 @@ import io.macula.gossip.autoconfigure.PauseLimit;
 import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.autoconfigure.check.OpenClusterCheck;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
-import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.metadata.ApplicationName;
 import io.macula.gossip.broadcast.Broadcast;
@@ -70,7 +69,7 @@ import org.springframework.util.ReflectionUtils;
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @NotScanned
-@ConditionalOnFeature(FeatureSwitch.CACHES)
+@ConditionalOnFeature(CacheSwitches.CACHES)
 @ConditionalOnSingleCandidate(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
 @ImportRuntimeHints(GossipCacheAutoConfiguration.Hints.class)
@@ -153,7 +152,7 @@ public final class GossipCacheAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnFeature(FeatureSwitch.DIRECT_EVICTIONS)
+	@ConditionalOnFeature(CacheSwitches.DIRECT_EVICTIONS)
 	@ConditionalOnBean(BroadcastCaches.class)
 	static DirectEvictionPostProcessor gossipDirectEvictionPostProcessor(Environment environment,
 			ConfigurableListableBeanFactory beans) {

@@ -3,7 +3,6 @@ package io.macula.gossip.autoconfigure.cache;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnStandaloneWithout;
-import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.cache.eviction.StandaloneCaches;
@@ -22,7 +21,7 @@ import org.springframework.context.annotation.Fallback;
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @NotScanned
-@ConditionalOnStandaloneWithout(FeatureSwitch.CACHES)
+@ConditionalOnStandaloneWithout(CacheSwitches.CACHES)
 @ConditionalOnBean(GossipClusterService.class)
 public final class GossipStandaloneCacheAutoConfiguration {
 

@@ -6,7 +6,6 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
-import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.lifecycle.EarlyStart;
 import io.macula.gossip.autoconfigure.metadata.ApplicationName;
@@ -63,7 +62,7 @@ import org.springframework.util.StringUtils;
 @NotScanned
 @ConditionalOnClass(DiscoveryClient.class)
 @ConditionalOnDiscoveryEnabled
-@ConditionalOnFeature(FeatureSwitch.DISCOVERY)
+@ConditionalOnFeature(DiscoverySwitches.DISCOVERY)
 @ConditionalOnSingleCandidate(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
 @ImportRuntimeHints(GossipDiscoveryAutoConfiguration.Hints.class)

@@ -7,7 +7,6 @@ import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
-import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.cloud.HealthGroups;
 import io.macula.gossip.routing.Rotation;
@@ -29,7 +28,7 @@ import org.springframework.context.annotation.Configuration;
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @NotScanned
 @ConditionalOnBean(Rotation.class)
-@ConditionalOnFeature(FeatureSwitch.HEALTH_GROUP)
+@ConditionalOnFeature(DiscoverySwitches.HEALTH_GROUP)
 public final class GossipHealthGroupAutoConfiguration {
 
 	@Bean

@@ -13,7 +13,6 @@ import io.macula.gossip.autoconfigure.GossipProperties;
 import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.autoconfigure.check.OpenClusterCheck;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
-import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.lifecycle.EarlyStart;
 import io.macula.gossip.feature.FeatureNode;
@@ -49,7 +48,7 @@ import org.springframework.core.io.ResourceLoader;
 		beforeName = { "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration",
 				"org.springframework.boot.hazelcast.autoconfigure.health.HazelcastHealthContributorAutoConfiguration" })
 @NotScanned
-@ConditionalOnFeature(FeatureSwitch.HAZELCAST)
+@ConditionalOnFeature(HazelcastSwitches.HAZELCAST)
 @ConditionalOnSingleCandidate(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
 public final class GossipHazelcastAutoConfiguration {

@@ -11,12 +11,10 @@ import io.macula.gossip.autoconfigure.PauseLimit;
 import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import io.macula.gossip.autoconfigure.check.OpenClusterCheck;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnFeature;
-import io.macula.gossip.autoconfigure.condition.FeatureSwitch;
 import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.autoconfigure.lifecycle.ContextTree;
 import io.macula.gossip.autoconfigure.metadata.ApplicationName;
 import io.macula.gossip.feature.FeatureNode;
-import io.macula.gossip.feature.LeaderView;
 import io.macula.gossip.leader.LeaderOnly;
 import io.macula.gossip.leader.Leadership;
 import io.macula.gossip.leader.election.ElectionSettings;
@@ -58,15 +56,9 @@ import org.springframework.integration.leader.event.OnGrantedEvent;
 @Import({ LeaderOnlyPostProcessor.class, AdviceOrderPostProcessor.class })
 public final class GossipLeaderAutoConfiguration {
 
-	@Bean
-	@ConditionalOnBean(GossipClusterService.class)
-	LeaderView gossipLeaderView(ObjectProvider<Leadership> leadership, ObjectProvider<LeaderOnlyPostProcessor> jobs) {
-		return new LeadershipView(leadership, jobs);
-	}
-
 	@Configuration(proxyBeanMethods = false)
 	@NotScanned
-	@ConditionalOnFeature(FeatureSwitch.LEADER)
+	@ConditionalOnFeature(LeaderSwitches.LEADER)
 	@ConditionalOnSingleCandidate(GossipClusterService.class)
 	@EnableConfigurationProperties(GossipProperties.class)
 	@ImportRuntimeHints(TaskAdapters.Hints.class)
@@ -149,7 +141,7 @@ public final class GossipLeaderAutoConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
 	@NotScanned
-	@ConditionalOnFeature(FeatureSwitch.LEADER)
+	@ConditionalOnFeature(LeaderSwitches.LEADER)
 	@ConditionalOnClass(OnGrantedEvent.class)
 	@ConditionalOnBean(GossipProperties.class)
 	static class IntegrationConfiguration {
