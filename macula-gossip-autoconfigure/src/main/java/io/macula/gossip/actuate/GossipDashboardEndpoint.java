@@ -13,7 +13,6 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.feature.WarningSource;
 import io.macula.gossip.net.IpLiteral;
-import io.macula.gossip.support.Mocks;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -61,7 +60,7 @@ public class GossipDashboardEndpoint {
 	 */
 	public GossipDashboardEndpoint(Collection<GossipClusterService> services,
 			Function<GossipClusterService, InstanceFacts> local, WarningSource warnings, String path) {
-		this.services = services.stream().filter((service) -> !Mocks.isUnnamed(service)).toList();
+		this.services = List.copyOf(services);
 		this.data = new DashboardData(local, warnings);
 		// A relative address also works behind a proxy that changes the path
 		this.directory = String.valueOf(StringUtils.getFilename(StringUtils.trimTrailingCharacter(path, '/')));

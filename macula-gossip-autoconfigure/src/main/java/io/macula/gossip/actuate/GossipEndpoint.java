@@ -20,7 +20,6 @@ import io.macula.gossip.GossipStatus;
 import io.macula.gossip.MaskedMetadata;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.feature.CacheCoverage;
-import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.Standalone;
 import org.jspecify.annotations.Nullable;
 
@@ -62,9 +61,6 @@ public class GossipEndpoint {
 		this.leaders = leaders;
 		this.caches = caches;
 		for (GossipClusterService service : services) {
-			if (Mocks.isUnnamed(service)) {
-				continue;
-			}
 			if (this.services.put(service.getCluster(), service) != null) {
 				throw new IllegalArgumentException(
 						"Two clusters are named '%s': give each GossipClusterBuilder its own cluster(name)"

@@ -19,7 +19,6 @@ import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.NodeState;
 import io.macula.gossip.support.Departure;
-import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.ServiceInternals;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
@@ -62,7 +61,7 @@ public class GossipMetrics implements MeterBinder, ApplicationListener<GossipEve
 	 * @param services the services to measure
 	 */
 	public GossipMetrics(Collection<GossipClusterService> services) {
-		this.services = services.stream().filter((service) -> !Mocks.isUnnamed(service)).toList();
+		this.services = List.copyOf(services);
 	}
 
 	@Override

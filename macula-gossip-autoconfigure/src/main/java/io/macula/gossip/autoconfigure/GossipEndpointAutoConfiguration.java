@@ -12,6 +12,7 @@ import io.macula.gossip.actuate.GossipTargetsEndpoint;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnWebEndpoint;
 import io.macula.gossip.autoconfigure.condition.NotScanned;
 import io.macula.gossip.feature.CacheReport;
+import io.macula.gossip.feature.ClusterServices;
 import io.macula.gossip.feature.LeaderView;
 import io.macula.gossip.feature.WarningSource;
 import org.jspecify.annotations.Nullable;
@@ -85,9 +86,7 @@ public final class GossipEndpointAutoConfiguration {
 	GossipEndpoint gossipEndpoint(ConfigurableListableBeanFactory beanFactory, ObjectProvider<LeaderView> leadership,
 			ObjectProvider<CacheReport> caches, ObjectProvider<WarningSource> warnings,
 			ObjectProvider<GossipClusterService> primary) {
-		return new GossipEndpoint(
-				SimpleAutowireCandidateResolver.resolveAutowireCandidates(beanFactory, GossipClusterService.class)
-					.values(),
+		return new GossipEndpoint(ClusterServices.in(beanFactory),
 				(service) -> Optional.ofNullable(leadership.getIfUnique())
 					.filter((found) -> service == primary.getIfUnique())
 					.flatMap(LeaderView::getLeader),

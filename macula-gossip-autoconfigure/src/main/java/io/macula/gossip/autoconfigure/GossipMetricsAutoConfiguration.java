@@ -3,10 +3,10 @@ package io.macula.gossip.autoconfigure;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.actuate.GossipMetrics;
 import io.macula.gossip.autoconfigure.condition.NotScanned;
+import io.macula.gossip.feature.ClusterServices;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.support.SimpleAutowireCandidateResolver;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -29,9 +29,7 @@ public final class GossipMetricsAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	GossipMetrics gossipMetrics(ConfigurableListableBeanFactory beanFactory) {
-		return new GossipMetrics(
-				SimpleAutowireCandidateResolver.resolveAutowireCandidates(beanFactory, GossipClusterService.class)
-					.values());
+		return new GossipMetrics(ClusterServices.in(beanFactory));
 	}
 
 }

@@ -14,7 +14,6 @@ import io.macula.gossip.NodeDownEvent;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.concurrent.RetryingExecutor;
 import io.macula.gossip.support.Departure;
-import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.ProcessDirectory;
 import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.support.logging.ListenerWatch;
@@ -50,7 +49,7 @@ final class ServiceNode implements FeatureNode {
 
 	@Override
 	public Optional<GossipMessenger> messenger() {
-		return Mocks.messengerOf(this.service);
+		return Optional.ofNullable(this.service.getMessenger());
 	}
 
 	@Override

@@ -5,6 +5,7 @@ import io.macula.gossip.actuate.GossipDashboardEndpoint;
 import io.macula.gossip.autoconfigure.GossipAutoConfiguration;
 import io.macula.gossip.autoconfigure.condition.ConditionalOnWebEndpoint;
 import io.macula.gossip.autoconfigure.condition.NotScanned;
+import io.macula.gossip.feature.ClusterServices;
 import io.macula.gossip.feature.WarningSource;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,6 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.support.SimpleAutowireCandidateResolver;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -50,10 +50,7 @@ public final class GossipDashboardAutoConfiguration {
 		@ConditionalOnMissingBean
 		GossipDashboardEndpoint gossipDashboardEndpoint(ConfigurableListableBeanFactory beans, LocalFacts facts,
 				ObjectProvider<WarningSource> warnings, Environment environment) {
-			return new GossipDashboardEndpoint(
-					SimpleAutowireCandidateResolver.resolveAutowireCandidates(beans, GossipClusterService.class)
-						.values(),
-					facts::in, WarningSource.of(warnings::stream),
+			return new GossipDashboardEndpoint(ClusterServices.in(beans), facts::in, WarningSource.of(warnings::stream),
 					environment.getProperty("management.endpoints.web.path-mapping." + GossipDashboardEndpoint.ID,
 							GossipDashboardEndpoint.ID));
 		}

@@ -8,8 +8,8 @@ import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.actuate.GossipDashboardEndpoint;
 import io.macula.gossip.actuate.InstanceFacts;
+import io.macula.gossip.feature.FeatureNode;
 import io.macula.gossip.feature.LeaderView;
-import io.macula.gossip.support.Mocks;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -36,7 +36,8 @@ final class LocalFacts implements SmartInitializingSingleton, DisposableBean {
 	public void afterSingletonsInstantiated() {
 		for (GossipClusterService service : this.context.getBeansOfType(GossipClusterService.class).values()) {
 			// A service may be a bean under two names
-			Mocks.messengerOf(service)
+			FeatureNode.of(service)
+				.messenger()
 				.filter((messenger) -> !this.messengers.contains(messenger))
 				.ifPresent((messenger) -> {
 					messenger.register(InstanceFacts.PROCESS, (message) -> in(service).toMessage());

@@ -12,7 +12,7 @@ import io.macula.gossip.GossipHandler;
 import io.macula.gossip.GossipMessenger;
 import io.macula.gossip.autoconfigure.scan.AnnotatedMethods;
 import io.macula.gossip.etf.AtomTerm;
-import io.macula.gossip.support.Mocks;
+import io.macula.gossip.feature.FeatureNode;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.AopUtils;
@@ -77,7 +77,7 @@ public class GossipHandlers implements SmartInitializingSingleton, DisposableBea
 			.values();
 		Map<GossipClusterService, Map<String, HandlerMethod>> taken = new HashMap<>();
 		// An unstubbed mock has no cluster name, so any handler may refer to it
-		boolean unnamed = services.stream().anyMatch(Mocks::isUnnamed);
+		boolean unnamed = services.stream().anyMatch((service) -> FeatureNode.of(service).name().isEmpty());
 		for (Handler handler : handlers) {
 			GossipClusterService service = service(handler, services);
 			if (service == null && unnamed) {
@@ -104,7 +104,7 @@ public class GossipHandlers implements SmartInitializingSingleton, DisposableBea
 					"The method %s has the invalid handler name '%s'.".formatted(handler.method(), name),
 					"Use a name of 1 to %d characters.".formatted(AtomTerm.MAX_LENGTH));
 		}
-		Mocks.messengerOf(service).ifPresent((messenger) -> register(messenger, handler));
+		FeatureNode.of(service).messenger().ifPresent((messenger) -> register(messenger, handler));
 	}
 
 	private void register(GossipMessenger messenger, Handler handler) {

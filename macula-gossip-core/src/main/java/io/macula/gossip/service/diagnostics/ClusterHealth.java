@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipConfigurationException;
 import io.macula.gossip.GossipStatus;
 import io.macula.gossip.NodeName;
-import io.macula.gossip.support.Mocks;
 import io.macula.gossip.support.ServiceInternals;
 import io.macula.gossip.support.Standalone;
 
@@ -47,7 +47,8 @@ public final class ClusterHealth {
 	 * @return the result
 	 */
 	public Result check() {
-		return Mocks.statusOf(this.service).map(this::check).orElseGet(() -> notRunning(false));
+		// A mocked service has neither a status nor a name
+		return Optional.ofNullable(this.service.getStatus()).map(this::check).orElseGet(() -> notRunning(false));
 	}
 
 	private Result check(GossipStatus status) {
@@ -99,9 +100,7 @@ public final class ClusterHealth {
 		Map<String, Object> details = new LinkedHashMap<>();
 		details.put("reason", stopped ? "The service was stopped. Call start() to rejoin the cluster."
 				: "The service was not started: macula.gossip.auto-startup is false, or the application is still starting.");
-		if (!Mocks.isUnnamed(this.service)) {
-			details.put("cluster", this.service.getCluster());
-		}
+		Optional.ofNullable(this.service.getCluster()).ifPresent((name) -> details.put("cluster", name));
 		return new Result(stopped ? "OUT_OF_SERVICE" : "UNKNOWN", details);
 	}
 
