@@ -67,11 +67,16 @@ final class CachedMethods implements CacheOperationSource {
 		Collection<CacheOperation> all = (operations != null) ? operations : List.of();
 		long reads = all.stream().filter(CacheableOperation.class::isInstance).count();
 		boolean reactive = !all.isEmpty() && TRANSACTIONS && ReactiveMethod.of(method).isPresent();
-		return new CachedMethod(type, operations, reactive && reads > 0, reactive && reads < all.size(),
-				all.stream()
-					.filter((operation) -> operation instanceof CachePutOperation
-							|| (operation instanceof CacheEvictOperation evict && !evict.isBeforeInvocation()))
-					.toList());
+		List<CacheOperation> pending = all.stream()
+			.filter((operation) -> operation instanceof CachePutOperation
+					|| (operation instanceof CacheEvictOperation evict && !evict.isBeforeInvocation()))
+			.toList();
+		return new CachedMethod(type, operations, reactive && reads > 0, reactive && reads < all.size(), pending,
+				pending.stream().anyMatch(CachedMethods::needsResult));
+	}
+
+	static boolean needsResult(CacheOperation operation) {
+		return operation.getKey().contains("#result") || operation.getCondition().contains("#result");
 	}
 
 	/**
@@ -82,9 +87,10 @@ final class CachedMethods implements CacheOperationSource {
 	 * @param reactiveRead whether it reads, and may be part of a reactive transaction
 	 * @param reactiveWrite whether it evicts or puts, and may be part of one
 	 * @param pendingChanges the changes that Spring makes once it has returned
+	 * @param evictsByResult whether one of those depends on its result
 	 */
 	record CachedMethod(@Nullable Class<?> type, @Nullable Collection<CacheOperation> operations, boolean reactiveRead,
-			boolean reactiveWrite, List<CacheOperation> pendingChanges) {
+			boolean reactiveWrite, List<CacheOperation> pendingChanges, boolean evictsByResult) {
 	}
 
 }

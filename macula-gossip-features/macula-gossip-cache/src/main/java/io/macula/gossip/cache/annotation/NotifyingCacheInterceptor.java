@@ -11,7 +11,6 @@ import java.util.function.Supplier;
 
 import io.macula.gossip.cache.eviction.BroadcastCaches;
 import io.macula.gossip.cache.eviction.CachedCall;
-import io.macula.gossip.cache.eviction.PendingChanges;
 import io.macula.gossip.cache.eviction.ReactiveEvictions;
 import io.macula.gossip.cache.marks.ReactiveStarts;
 import io.macula.gossip.reactive.ReactiveTransactions;
@@ -33,7 +32,7 @@ import org.springframework.cache.interceptor.CacheableOperation;
  * Replaces Spring's cache interceptor to notify the other instances. Only here can a
  * {@code @CachePut} be distinguished from a {@code @Cacheable} fill.
  */
-public final class NotifyingCacheInterceptor extends CacheInterceptor implements PendingChanges {
+public final class NotifyingCacheInterceptor extends CacheInterceptor {
 
 	private final Supplier<Optional<BroadcastCaches>> caches;
 
@@ -86,7 +85,8 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor implements
 		};
 		Object target = invocation.getThis();
 		CachedCall call = method.pendingChanges().isEmpty() ? null
-				: new CachedCall(invoker, this, target, invocation.getMethod(), invocation.getArguments());
+				: new CachedCall(invoker, () -> evictEarly(target, invocation.getMethod(), invocation.getArguments()),
+						method.evictsByResult());
 		try {
 			return execute((call != null) ? call : invoker, target, invocation.getMethod(), invocation.getArguments());
 		}
@@ -125,10 +125,9 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor implements
 		return this.methods.of(method, AopProxyUtils.ultimateTargetClass(target));
 	}
 
-	@Override
-	public void evictEarly(Object target, Method method, @Nullable Object[] arguments) {
-		for (CacheOperation change : pendingChanges(target, method)) {
-			if (!needsResult(change)) {
+	private void evictEarly(Object target, Method method, @Nullable Object[] arguments) {
+		for (CacheOperation change : describe(target, method).pendingChanges()) {
+			if (!CachedMethods.needsResult(change)) {
 				try {
 					new EarlyEviction(
 							getCacheOperationMetadata(change, method, AopProxyUtils.ultimateTargetClass(target)),
@@ -142,19 +141,6 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor implements
 				}
 			}
 		}
-	}
-
-	@Override
-	public boolean evictsByResult(Object target, Method method) {
-		return pendingChanges(target, method).stream().anyMatch(NotifyingCacheInterceptor::needsResult);
-	}
-
-	private List<CacheOperation> pendingChanges(Object target, Method method) {
-		return describe(target, method).pendingChanges();
-	}
-
-	private static boolean needsResult(CacheOperation operation) {
-		return operation.getKey().contains("#result") || operation.getCondition().contains("#result");
 	}
 
 	@Override

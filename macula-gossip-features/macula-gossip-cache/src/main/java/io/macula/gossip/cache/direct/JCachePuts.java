@@ -45,7 +45,8 @@ public final class JCachePuts {
 	/**
 	 * Replace Spring's interceptor for JCache's annotations.
 	 * @param bean any bean
-	 * @param caches returns what sends the evictions
+	 * @param caches returns what sends the evictions, which is absent if the application
+	 * has its own {@code ClusterCaches} bean
 	 * @return the replacement, or the bean if it is another
 	 */
 	public static Object replaceInterceptor(Object bean, Supplier<Optional<BroadcastCaches>> caches) {
@@ -94,9 +95,12 @@ public final class JCachePuts {
 				Commit.mark(put);
 			}
 			CacheOperationInvoker call = (operation != null && JCacheChanges.follow(operation.getCacheAnnotation()))
-					? new CachedCall(invoker, new JCacheChanges(operation, this.caches), target, method, arguments)
-					: invoker;
+					? withEarlyEviction(invoker, new JCacheChanges(operation, target, arguments)) : invoker;
 			return marked(put, () -> super.execute(call, target, method, arguments));
+		}
+
+		private CachedCall withEarlyEviction(CacheOperationInvoker invoker, JCacheChanges changes) {
+			return new CachedCall(invoker, () -> this.caches.get().ifPresent(changes::evictEarly), false);
 		}
 
 		@Override

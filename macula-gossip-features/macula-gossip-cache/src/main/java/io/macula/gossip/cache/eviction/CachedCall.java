@@ -1,7 +1,5 @@
 package io.macula.gossip.cache.eviction;
 
-import java.lang.reflect.Method;
-
 import io.macula.gossip.broadcast.order.DeferredSends;
 import org.jspecify.annotations.Nullable;
 
@@ -18,25 +16,24 @@ public final class CachedCall implements CacheOperationInvoker {
 
 	private final CacheOperationInvoker invoker;
 
-	private final PendingChanges changes;
+	private final Runnable earlyEviction;
 
-	private final Object target;
-
-	private final Method method;
-
-	private final @Nullable Object[] arguments;
+	private final boolean evictsByResult;
 
 	private @Nullable CachedCall outer;
 
 	private @Nullable DeferredSends deferred;
 
-	public CachedCall(CacheOperationInvoker invoker, PendingChanges changes, Object target, Method method,
-			@Nullable Object[] arguments) {
+	/**
+	 * Create a call.
+	 * @param earlyEviction evicts the entries that the method will change, unless their
+	 * keys depend on its result
+	 * @param evictsByResult whether any of them does
+	 */
+	public CachedCall(CacheOperationInvoker invoker, Runnable earlyEviction, boolean evictsByResult) {
 		this.invoker = invoker;
-		this.changes = changes;
-		this.target = target;
-		this.method = method;
-		this.arguments = arguments;
+		this.earlyEviction = earlyEviction;
+		this.evictsByResult = evictsByResult;
 	}
 
 	@Override
@@ -72,7 +69,7 @@ public final class CachedCall implements CacheOperationInvoker {
 		current.remove();
 		try {
 			for (CachedCall call = first; call != null; call = call.outer) {
-				call.changes.evictEarly(call.target, call.method, call.arguments);
+				call.earlyEviction.run();
 			}
 		}
 		finally {
@@ -86,7 +83,7 @@ public final class CachedCall implements CacheOperationInvoker {
 	static @Nullable DeferredSends awaitingResult() {
 		CachedCall outermost = null;
 		for (CachedCall call = current.get(); call != null; call = call.outer) {
-			if (call.changes.evictsByResult(call.target, call.method)) {
+			if (call.evictsByResult) {
 				outermost = call;
 			}
 		}
