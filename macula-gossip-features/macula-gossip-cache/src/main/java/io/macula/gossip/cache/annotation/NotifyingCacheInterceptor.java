@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
+import io.macula.gossip.cache.annotation.CachedMethods.CachedMethod;
 import io.macula.gossip.cache.eviction.BroadcastCaches;
 import io.macula.gossip.cache.eviction.CachedCall;
 import io.macula.gossip.cache.eviction.ReactiveEvictions;
 import io.macula.gossip.cache.marks.ReactiveStarts;
 import io.macula.gossip.reactive.ReactiveTransactions;
-import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -59,55 +59,41 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor {
 	}
 
 	@Override
-	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-		CachedMethods.CachedMethod method = describe(Objects.requireNonNull(invocation.getThis()),
-				invocation.getMethod());
-		BroadcastCaches caches = method.reactiveRead() ? this.caches.get().orElse(null) : null;
-		return (caches != null) ? caches.log()
-			.transactions()
-			.reactive()
-			.call(() -> dispatch(invocation, method), !method.reactiveWrite()) : dispatch(invocation, method);
-	}
-
-	private @Nullable Object dispatch(MethodInvocation invocation, CachedMethods.CachedMethod method) throws Throwable {
-		return method.reactiveWrite() ? invokeReactive(invocation, method) : invoke(invocation, method);
+	protected @Nullable Object execute(CacheOperationInvoker invoker, Object target, Method method,
+			@Nullable Object[] arguments) {
+		CachedMethod cached = describe(target, method);
+		BroadcastCaches caches = cached.reactiveRead() ? this.caches.get().orElse(null) : null;
+		if (caches == null) {
+			return dispatch(cached, invoker, target, method, arguments);
+		}
+		ReactiveStarts starts = caches.log().transactions().reactive();
+		return starts.call(() -> dispatch(cached, invoker, target, method, arguments), !cached.reactiveWrite());
 	}
 
 	@SuppressWarnings("NullAway") // JDK 17 does not read Spring's type annotations
-	private @Nullable Object invoke(MethodInvocation invocation, CachedMethods.CachedMethod method) throws Throwable {
-		CacheOperationInvoker invoker = () -> {
-			try {
-				return invocation.proceed();
-			}
-			catch (Throwable ex) {
-				throw new CacheOperationInvoker.ThrowableWrapper(ex);
-			}
-		};
-		Object target = invocation.getThis();
-		CachedCall call = method.pendingChanges().isEmpty() ? null
-				: new CachedCall(invoker, () -> evictEarly(target, invocation.getMethod(), invocation.getArguments()),
-						method.evictsByResult());
-		try {
-			return execute((call != null) ? call : invoker, target, invocation.getMethod(), invocation.getArguments());
+	private @Nullable Object dispatch(CachedMethod cached, CacheOperationInvoker invoker, Object target, Method method,
+			@Nullable Object[] arguments) {
+		if (cached.pendingChanges().isEmpty() && !cached.reactiveWrite()) {
+			return super.execute(invoker, target, method, arguments);
 		}
-		catch (CacheOperationInvoker.ThrowableWrapper ex) {
-			throw ex.getOriginal();
+		Runnable earlyEviction = () -> evictEarly(target, method, arguments);
+		CachedCall call = new CachedCall(invoker, earlyEviction, cached.evictsByResult());
+		try {
+			return cached.reactiveWrite()
+					? executeReactive(() -> super.execute(call, target, method, arguments), earlyEviction)
+					: super.execute(call, target, method, arguments);
 		}
 		finally {
-			if (call != null) {
-				call.ended();
-			}
+			call.ended();
 		}
 	}
 
-	private @Nullable Object invokeReactive(MethodInvocation invocation, CachedMethods.CachedMethod method)
-			throws Throwable {
-
+	private @Nullable Object executeReactive(Supplier<@Nullable Object> call, Runnable earlyEviction) {
 		ReactiveEvictions evictions = new ReactiveEvictions();
 		Object result = null;
 		this.reactiveCall.set(evictions);
 		try {
-			result = invoke(invocation, method);
+			result = call.get();
 		}
 		finally {
 			this.reactiveCall.remove();
@@ -115,13 +101,12 @@ public final class NotifyingCacheInterceptor extends CacheInterceptor {
 				evictions.subscribed().run();
 			}
 		}
-		return (result != null) ? ReactiveTransactions.follow(result, evictions::subscribed, evictions::sendEarly,
-				() -> evictEarly(Objects.requireNonNull(invocation.getThis()), invocation.getMethod(),
-						invocation.getArguments()))
+		return (result != null)
+				? ReactiveTransactions.follow(result, evictions::subscribed, evictions::sendEarly, earlyEviction)
 				: null;
 	}
 
-	private CachedMethods.CachedMethod describe(Object target, Method method) {
+	private CachedMethod describe(Object target, Method method) {
 		return this.methods.of(method, AopProxyUtils.ultimateTargetClass(target));
 	}
 

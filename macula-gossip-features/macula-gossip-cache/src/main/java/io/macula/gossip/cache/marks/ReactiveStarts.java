@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.macula.gossip.cache.key.Mark;
-import io.macula.gossip.reactive.ReactiveMethod;
 import io.macula.gossip.reactive.ReactiveTransactions;
 import org.jspecify.annotations.Nullable;
 
@@ -49,15 +49,15 @@ public final class ReactiveStarts {
 	 * @param onlyReads whether a value that the transaction has kept may replace the
 	 * result
 	 */
-	public @Nullable Object call(ReactiveMethod.Call method, boolean onlyReads) throws Throwable {
+	public @Nullable Object call(Supplier<@Nullable Object> method, boolean onlyReads) {
 		if (this.byResource.isEmpty()) {
 			// A later transaction is younger than the miss
-			return method.make();
+			return method.get();
 		}
 		List<Miss> missed = new ArrayList<>(1);
 		misses.set(missed);
 		try {
-			Object result = method.make();
+			Object result = method.get();
 			return (result == null || missed.isEmpty()) ? result : ReactiveTransactions.unlessCached(result,
 					(resources) -> subscribed(missed, resources).filter((kept) -> onlyReads));
 		}
