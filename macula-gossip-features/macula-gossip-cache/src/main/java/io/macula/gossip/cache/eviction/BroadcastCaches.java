@@ -3,13 +3,11 @@ package io.macula.gossip.cache.eviction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import io.macula.gossip.NodeName;
 import io.macula.gossip.broadcast.Broadcast;
 import io.macula.gossip.broadcast.channel.ChannelPolicy;
 import io.macula.gossip.broadcast.channel.Item;
@@ -17,10 +15,7 @@ import io.macula.gossip.cache.ClusterCaches;
 import io.macula.gossip.cache.coverage.CacheFinder;
 import io.macula.gossip.cache.coverage.CacheUsage;
 import io.macula.gossip.cache.marks.ChangeLog;
-import io.macula.gossip.cache.marks.GuardedStore;
 import io.macula.gossip.cache.marks.PauseLease;
-import io.macula.gossip.cache.marks.ValueOrigin;
-import io.macula.gossip.cache.store.LocalChanges;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.feature.Advisory;
 import io.macula.gossip.feature.Audience;
@@ -33,12 +28,10 @@ import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.cache.Cache;
-import org.springframework.util.Assert;
 
 /**
  * Connects the caches of this instance with those of the others. It owns the
- * {@link EvictionSender} and the {@link EvictionReceiver}, and does the work of the
- * {@link ClusterCaches} bean. Thread-safe.
+ * {@link EvictionSender} and the {@link EvictionReceiver}. Thread-safe.
  */
 public final class BroadcastCaches
 		implements CacheReport, BeanFactoryAware, SmartInitializingSingleton, DisposableBean {
@@ -141,39 +134,6 @@ public final class BroadcastCaches
 		return this.caches.coverage();
 	}
 
-	void evict(String cache, Object key) {
-		evictHere(cache, key, (local) -> local.evict(key));
-	}
-
-	void clear(String cache) {
-		evictHere(cache, null, Cache::clear);
-	}
-
-	private void evictHere(String name, @Nullable Object key, Consumer<Cache> eviction) {
-		List<Cache> here = named(name);
-		for (Cache cache : here) {
-			CoveredCache covered = resolve(cache);
-			LocalChanges.runSentByCaller(cache.getName(), key, () -> {
-				eviction.accept((covered != null) ? covered.newView(null) : cache);
-				return true;
-			});
-		}
-		this.sender.evicted(name, key, storesOf(here), null);
-	}
-
-	void evictOnOthers(String cache, Object key) {
-		List<GuardedStore> stores = storesOf(named(cache));
-		// The position of the first mark. An earlier load is outdated or has ended.
-		ValueOrigin origin = ValueOrigin.ofThisThread(this.log.position() + 1);
-		List<Replacement> puts = stores.stream().map((store) -> Replacement.begin(store, key, origin, false)).toList();
-		stores.forEach((store) -> store.mark(key));
-		this.sender.replaced(cache, key, puts, null);
-	}
-
-	private List<GuardedStore> storesOf(List<Cache> caches) {
-		return caches.stream().filter((cache) -> this.caches.resolved(cache).covered()).map(this.log::guard).toList();
-	}
-
 	/**
 	 * Keep the events of another channel from overtaking the evictions.
 	 * @param events the channel
@@ -184,17 +144,13 @@ public final class BroadcastCaches
 		}
 	}
 
-	CompletableFuture<List<NodeName>> flush() {
-		return this.flushes.flush();
-	}
-
 	/**
 	 * Return the API of this object. It is a bean of its own, so that a spy on it sees
 	 * only the application's calls.
 	 * @return the API
 	 */
 	public ClusterCaches api() {
-		return new GossipClusterCaches(this);
+		return new GossipClusterCaches(this, this.flushes);
 	}
 
 	public EvictionSender sender() {
@@ -266,14 +222,6 @@ public final class BroadcastCaches
 				}
 			}
 		}
-	}
-
-	private List<Cache> named(String cache) {
-
-		Assert.isTrue(this.caches.includes(cache),
-				() -> "The cache '%s' is not shared with other instances. Add it to macula.gossip.cache.names."
-					.formatted(cache));
-		return this.caches.named(cache);
 	}
 
 	@Override
