@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.macula.gossip.autoconfigure.binding.EditDistance;
-import io.macula.gossip.cache.coverage.CacheFinder;
+import io.macula.gossip.cache.coverage.CacheManagerBeans;
 import io.macula.gossip.cache.eviction.BroadcastCaches;
 import io.macula.gossip.feature.Advisory;
 import org.apache.commons.logging.Log;
@@ -86,7 +86,7 @@ final class CacheNameCheck implements SmartInitializingSingleton {
 			.flatMap((type) -> Stream.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, type)))
 			.filter((name) -> {
 				Class<?> type = this.beans.getType(name);
-				return type == null || !CacheFinder.isLoadBalancers(type);
+				return type == null || !CacheManagerBeans.isLoadBalancers(type);
 			})
 			.toList();
 	}

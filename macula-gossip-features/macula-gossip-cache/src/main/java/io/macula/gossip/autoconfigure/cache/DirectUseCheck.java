@@ -65,7 +65,9 @@ final class DirectUseCheck implements SmartInitializingSingleton {
 		});
 		// These may never list a cache, as when they keep them for each tenant
 		Advisory.check("the listeners of the cache managers",
-				() -> caches.emptyManagersUnderWildcard().forEach((manager) -> checkListeners(manager, caches)));
+				() -> caches.local()
+					.emptyManagersUnderWildcard()
+					.forEach((manager) -> checkListeners(manager, caches)));
 	}
 
 	private void checkJCacheUsers(String manager, BroadcastCaches caches) {

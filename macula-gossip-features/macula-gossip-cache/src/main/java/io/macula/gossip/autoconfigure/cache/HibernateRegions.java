@@ -4,8 +4,8 @@ import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.TreeSet;
 
-import io.macula.gossip.cache.coverage.CacheFinder;
 import io.macula.gossip.cache.library.CacheLibrary;
+import io.macula.gossip.cache.store.CacheStore;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceException;
 import org.hibernate.cache.spi.CacheImplementor;
@@ -51,7 +51,7 @@ final class HibernateRegions {
 		private static void addRegions(SessionFactoryImplementor factory, Set<String> names) {
 			CacheImplementor cache = factory.getCache();
 			Set<String> regions = cache.getCacheRegionNames();
-			if (regions == null || regions.isEmpty() || CacheFinder.isShared(storeOf(cache.getRegionFactory()))) {
+			if (regions == null || regions.isEmpty() || CacheStore.isShared(storeOf(cache.getRegionFactory()))) {
 				return;
 			}
 			String prefix = factory.getSessionFactoryOptions().getCacheRegionPrefix();

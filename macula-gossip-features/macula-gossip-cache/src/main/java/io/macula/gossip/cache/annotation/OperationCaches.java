@@ -99,7 +99,7 @@ final class OperationCaches {
 
 	private Resolution resolve(Collection<? extends Cache> resolved) {
 		List<Cache> unwrapped = resolved.stream().map(CacheDecorators::unwrap).toList();
-		this.caches.checkNames(this.declared, unwrapped);
+		this.caches.local().checkNames(this.declared, unwrapped);
 		@Nullable CoveredCache[] covered = new CoveredCache[unwrapped.size()];
 		for (int i = 0; i < covered.length; i++) {
 			CoveredCache cache = this.caches.resolve(unwrapped.get(i));

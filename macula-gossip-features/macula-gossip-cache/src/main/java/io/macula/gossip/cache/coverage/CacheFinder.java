@@ -110,33 +110,12 @@ public final class CacheFinder {
 	}
 
 	/**
-	 * Return whether an object belongs to a store that all instances share.
-	 * @param store a cache, a cache manager or a factory of them
-	 * @return whether its provider is known to be a shared one
-	 */
-	public static boolean isShared(Object store) {
-		return CacheStore.isShared(store);
-	}
-
-	/**
-	 * Return whether a cache manager is LoadBalancer's own, which is left alone.
-	 * @param manager the class of the manager
-	 * @return whether it is
-	 */
-	public static boolean isLoadBalancers(Class<?> manager) {
-		return CacheManagerBeans.isLoadBalancers(manager);
-	}
-
-	/**
 	 * Describe the included caches whose changes send no evictions.
 	 */
 	public List<String> limitations() {
-		List<String> limitations = new ArrayList<>();
 		List<String> regions = this.regions.get().stream().filter(this::includes).toList();
-		if (!regions.isEmpty()) {
-			limitations.add("macula.gossip.cache.names includes %s. %s".formatted(regions, REGION));
-		}
-		return limitations;
+		return regions.isEmpty() ? List.of()
+				: List.of("macula.gossip.cache.names includes %s. %s".formatted(regions, REGION));
 	}
 
 	public boolean includes(String name) {
@@ -172,8 +151,12 @@ public final class CacheFinder {
 		}
 	}
 
+	/**
+	 * Return the bean names of the managers that have no cache yet, if
+	 * {@code cache.names} is {@code *}. It may cover the caches that they create later.
+	 */
 	public List<String> emptyManagersUnderWildcard() {
-		return this.names.lists("*") ? this.managed.emptyManagers() : List.of();
+		return this.names.lists("*") ? this.managed.emptyUnsharedManagers() : List.of();
 	}
 
 	/**
@@ -214,7 +197,7 @@ public final class CacheFinder {
 		// Without a stable native cache, it would be kept once for each call
 		if (key.equals(new StoreKey(cache))) {
 			if (found.manager() != null || this.managed.hasRenamed(cache.getName())) {
-				this.used.addManaged(key, cache, use, found.manager() != null && isHeld(cache, found.cache()));
+				this.used.add(key, cache, use, found.manager() == null || !isHeld(cache, found.cache()));
 			}
 			else {
 				this.used.addUnmanaged(key, cache, use);
@@ -235,13 +218,15 @@ public final class CacheFinder {
 
 	/**
 	 * Note a cache that a wrapped manager has returned.
+	 * @param requested the name that it was asked for, which covers it if that is listed
 	 * @param keepAlive whether nothing else holds this object
 	 */
-	public void providedBy(String bean, Cache cache, boolean keepAlive) {
+	public void providedBy(String bean, String requested, Cache cache, boolean keepAlive) {
+		this.names.returnedFor(requested, cache);
 		String manager = ScopedProxyUtils.isScopedTarget(bean) ? ScopedProxyUtils.getOriginalBeanName(bean) : bean;
 		if (isCovered(new Found(cache, manager))) {
-			this.used.addManaged(new StoreKey(cache), cache,
-					new CacheUsage.Use(manager, true, CacheStore.memoryOf(cache).hasLoader()), !keepAlive);
+			this.used.add(new StoreKey(cache), cache,
+					new CacheUsage.Use(manager, true, CacheStore.memoryOf(cache).hasLoader()), keepAlive);
 			cacheCovered(manager, cache);
 		}
 	}
@@ -260,17 +245,20 @@ public final class CacheFinder {
 	}
 
 	/**
-	 * Note a cache whose name differs from the one that an annotation asked for.
+	 * Note the caches that a manager or resolver has returned under other names than an
+	 * annotation asked for.
 	 */
-	public void renamed(Cache cache) {
-		this.managed.renamed(cache.getName());
-	}
-
-	/**
-	 * Cover a cache that was returned for another name, if that one is listed.
-	 */
-	public void returnedFor(String requested, Cache cache) {
-		this.names.returnedFor(requested, cache);
+	public void checkNames(Set<String> declared, List<Cache> resolved) {
+		List<String> names = List.copyOf(declared);
+		for (int i = 0; i < resolved.size() && !names.isEmpty(); i++) {
+			Cache cache = resolved.get(i);
+			if (!declared.contains(cache.getName())) {
+				this.managed.renamed(cache.getName());
+				if (names.size() == resolved.size() || names.size() == 1) {
+					this.names.returnedFor(names.get(i % names.size()), cache);
+				}
+			}
+		}
 	}
 
 	/**

@@ -65,6 +65,9 @@ public final class CacheManagerBeans {
 		});
 	}
 
+	/**
+	 * Return whether a cache manager is LoadBalancer's own, which is left alone.
+	 */
 	public static boolean isLoadBalancers(Class<?> manager) {
 		return ClassUtils.getAllInterfacesForClassAsSet(manager)
 			.stream()
@@ -110,24 +113,23 @@ public final class CacheManagerBeans {
 	 * Return the managers that have no cache yet, and create local ones on first use.
 	 */
 	List<String> emptyLocalManagers() {
-		return this.managers.get()
-			.entrySet()
-			.stream()
-			.filter((bean) -> createsLocalCaches(bean.getValue()) && namesOf(bean.getValue()).isEmpty())
-			.map(Map.Entry::getKey)
-			.toList();
+		return emptyManagers(CacheManagerBeans::createsLocalCaches);
 	}
 
 	/**
 	 * Return the managers that list no cache, and are not known to be shared.
 	 */
-	List<String> emptyManagers() {
+	List<String> emptyUnsharedManagers() {
+		return emptyManagers((manager) -> !(manager instanceof NoOpCacheManager)
+				&& Stream.<Class<?>>iterate(manager.getClass(), Objects::nonNull, Class::getSuperclass)
+					.noneMatch(CacheStore::isSharedClass));
+	}
+
+	private List<String> emptyManagers(Predicate<CacheManager> kind) {
 		return this.managers.get()
 			.entrySet()
 			.stream()
-			.filter((bean) -> mayBeLocal(bean.getValue()) && namesOf(bean.getValue()).isEmpty()
-					&& Stream.<Class<?>>iterate(bean.getValue().getClass(), Objects::nonNull, Class::getSuperclass)
-						.noneMatch(CacheStore::isSharedClass))
+			.filter((bean) -> kind.test(bean.getValue()) && namesOf(bean.getValue()).isEmpty())
 			.map(Map.Entry::getKey)
 			.toList();
 	}
@@ -193,10 +195,6 @@ public final class CacheManagerBeans {
 							.formatted(bean, ex.getClass().getName()));
 			}
 		});
-	}
-
-	private static boolean mayBeLocal(CacheManager manager) {
-		return !CacheStore.isShared(manager) && !(manager instanceof NoOpCacheManager);
 	}
 
 	private @Nullable Cache lookUp(String bean, CacheManager manager, String name) {

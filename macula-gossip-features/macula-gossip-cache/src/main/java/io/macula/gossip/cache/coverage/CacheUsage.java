@@ -47,15 +47,6 @@ public final class CacheUsage {
 	}
 
 	/**
-	 * Remember a manager's cache.
-	 * @param held whether the manager holds this object, or the one inside Spring's
-	 * transaction-aware decorator. It may replace or drop that.
-	 */
-	void addManaged(StoreKey key, Cache cache, Use use, boolean held) {
-		add(key, cache, use, !held);
-	}
-
-	/**
 	 * Remember a resolver's cache. Beyond a limit, that lasts only while the application
 	 * refers to it.
 	 */
@@ -72,7 +63,12 @@ public final class CacheUsage {
 		}
 	}
 
-	private void add(StoreKey key, Cache cache, Use use, boolean keptAlive) {
+	/**
+	 * Remember a cache.
+	 * @param keptAlive {@code false} if a manager holds this object, or the one inside
+	 * Spring's transaction-aware decorator. It may replace or drop that.
+	 */
+	void add(StoreKey key, Cache cache, Use use, boolean keptAlive) {
 		this.entries.values().removeIf((each) -> each.cache().get() == null);
 		WeakCache weak = new WeakCache(cache);
 		this.entries.put(key, new Entry(weak, keptAlive ? cache : null, use));

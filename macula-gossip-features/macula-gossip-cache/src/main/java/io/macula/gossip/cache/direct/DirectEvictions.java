@@ -86,10 +86,7 @@ final class DirectEvictions {
 	 * @param keepAlive whether the manager holds only its store, and not this object
 	 */
 	void used(String manager, String requested, Cache cache, boolean keepAlive) {
-		whenOpen((caches) -> {
-			caches.local().returnedFor(requested, cache);
-			caches.local().providedBy(manager, cache, keepAlive);
-		});
+		whenOpen((caches) -> caches.local().providedBy(manager, requested, cache, keepAlive));
 	}
 
 	void createListedCaches() {

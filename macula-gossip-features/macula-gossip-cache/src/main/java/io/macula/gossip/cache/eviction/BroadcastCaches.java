@@ -191,37 +191,11 @@ public final class BroadcastCaches
 	}
 
 	/**
-	 * Return the cache managers that have no cache yet, if {@code cache.names} is
-	 * {@code *}. The wildcard may cover the caches that they create later.
-	 * @return their bean names
-	 */
-	public List<String> emptyManagersUnderWildcard() {
-		return this.caches.emptyManagersUnderWildcard();
-	}
-
-	/**
 	 * Return a cache that an annotation uses, if it is covered.
 	 */
 	public @Nullable CoveredCache resolve(Cache cache) {
 		CacheUsage.Use use = this.caches.resolved(cache);
 		return use.covered() ? new CoveredCache(cache, this.log.guard(cache), use.hasLoader()) : null;
-	}
-
-	/**
-	 * Note the caches that a manager or resolver has returned under other names than an
-	 * annotation asked for.
-	 */
-	public void checkNames(Set<String> declared, List<Cache> resolved) {
-		List<String> names = List.copyOf(declared);
-		for (int i = 0; i < resolved.size() && !names.isEmpty(); i++) {
-			Cache cache = resolved.get(i);
-			if (!declared.contains(cache.getName())) {
-				this.caches.renamed(cache);
-				if (names.size() == resolved.size() || names.size() == 1) {
-					this.caches.returnedFor(names.get(i % names.size()), cache);
-				}
-			}
-		}
 	}
 
 	@Override
