@@ -167,19 +167,13 @@ public abstract class GuardedCache implements Cache {
 	 */
 	private <T> @Nullable T readThrough(Object key, Supplier<@Nullable T> read) {
 		while (true) {
-			Load load = new Load(this.store, key);
-			try {
-				if (!load.prepare()) {
-					this.store.remove(key);
-				}
+			try (Load load = new Load(this.store, key)) {
+				load.prepareOrRemove();
 				load.beginUnseen();
 				T value = read.get();
 				if (load.isValid()) {
 					return value;
 				}
-			}
-			finally {
-				load.end();
 			}
 		}
 	}
@@ -197,8 +191,7 @@ public abstract class GuardedCache implements Cache {
 		// An asynchronous store calls the loader on another thread
 		ValueOrigin transaction = transactions().ofTransaction();
 		while (true) {
-			Load load = new Load(this.store, key);
-			try {
+			try (Load load = new Load(this.store, key)) {
 				if (!load.prepare()) {
 					return new NoOpCache(getName()).get(key, loader);
 				}
@@ -215,9 +208,6 @@ public abstract class GuardedCache implements Cache {
 				if (load.hasLoaded()) {
 					return own.get();
 				}
-			}
-			finally {
-				load.end();
 			}
 		}
 	}
@@ -236,9 +226,8 @@ public abstract class GuardedCache implements Cache {
 		}
 		// Caffeine stores the future at once, and holds no lock until it completes
 		while (true) {
-			Load load = new Load(this.store, key);
-			load.setNonBlocking();
-			try {
+			try (Load load = new Load(this.store, key)) {
+				load.setNonBlocking();
 				CompletableFuture<T> value = load.prepare() ? retrieve(key, loader, load, transaction) : loader.get();
 				if (load.hasLoaded()) {
 					this.store.listUntilComplete(key, value);
@@ -246,9 +235,6 @@ public abstract class GuardedCache implements Cache {
 				if (load.isValid()) {
 					return value.copy();
 				}
-			}
-			finally {
-				load.end();
 			}
 		}
 	}
@@ -267,10 +253,10 @@ public abstract class GuardedCache implements Cache {
 						.thenCompose((prepared) -> prepared ? retrieve(key, loader, load, transaction) : loader.get());
 		}
 		catch (RuntimeException | Error ex) {
-			load.end();
+			load.close();
 			throw ex;
 		}
-		return value.whenComplete((result, failure) -> load.end())
+		return value.whenComplete((result, failure) -> load.close())
 			.thenCompose((result) -> load.isValid() ? value : retrieveInBackground(key, loader, transaction));
 	}
 
@@ -291,20 +277,14 @@ public abstract class GuardedCache implements Cache {
 	 */
 	protected final @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value,
 			@Nullable ValueOrigin origin) {
-		Load load = new Load(this.store, key);
-		try {
-			if (!load.prepare()) {
-				this.store.remove(key);
-			}
+		try (Load load = new Load(this.store, key)) {
+			load.prepareOrRemove();
 			load.beginToStore(origin, GuardedStore.digestOf(value));
 			load.keep(value);
 			Optional<ValueWrapper> present = this.store.write(key,
 					() -> Optional.ofNullable(this.cache.putIfAbsent(key, value)));
 			this.store.noteLoad(key, () -> origin != null && present.isEmpty());
 			return present.orElse(null);
-		}
-		finally {
-			load.end();
 		}
 	}
 

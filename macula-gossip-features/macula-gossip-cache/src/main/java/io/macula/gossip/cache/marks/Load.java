@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * value even if that is not kept. Otherwise frequent evictions would make them load one
  * after another. Its methods are called in sequence, but on any thread.
  */
-final class Load {
+final class Load implements AutoCloseable {
 
 	private final GuardedStore store;
 
@@ -86,6 +86,12 @@ final class Load {
 			}
 		}
 		return true;
+	}
+
+	void prepareOrRemove() {
+		if (!prepare()) {
+			this.store.remove(this.key);
+		}
 	}
 
 	/**
@@ -170,7 +176,8 @@ final class Load {
 		return this.store.fills().lateStarts() != this.lateStarts;
 	}
 
-	void end() {
+	@Override
+	public void close() {
 		Fills.Fill fill = this.fill;
 		if (fill != null) {
 			this.store.leave(this.key, fill, this.caller);
