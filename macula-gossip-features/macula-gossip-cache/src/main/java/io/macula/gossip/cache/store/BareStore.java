@@ -1,7 +1,7 @@
 package io.macula.gossip.cache.store;
 
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Objects;
 
 import org.springframework.cache.support.NoOpCache;
 
@@ -17,10 +17,6 @@ final class BareStore extends NoOpCache {
 	BareStore(String name, Object store) {
 		super(name);
 		this.store = store;
-	}
-
-	static boolean supports(Object store) {
-		return store instanceof ConcurrentHashMap || CacheStore.isCaffeine(store);
 	}
 
 	@Override
@@ -51,8 +47,7 @@ final class BareStore extends NoOpCache {
 	}
 
 	private Map<?, ?> entries() {
-		return (this.store instanceof ConcurrentHashMap<?, ?> map) ? map
-				: ((com.github.benmanes.caffeine.cache.Cache<?, ?>) this.store).asMap();
+		return Objects.requireNonNull(CacheStore.entriesOf(this.store));
 	}
 
 }

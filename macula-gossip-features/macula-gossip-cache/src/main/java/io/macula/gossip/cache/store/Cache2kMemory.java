@@ -21,10 +21,6 @@ final class Cache2kMemory extends CacheMemory {
 		this.store = (org.cache2k.Cache<?, ?>) cache.getNativeCache();
 	}
 
-	static boolean supports(Object store) {
-		return store instanceof org.cache2k.Cache;
-	}
-
 	/**
 	 * The API of cache2k does not show a writer. Its {@code HeapCache} never has one.
 	 */

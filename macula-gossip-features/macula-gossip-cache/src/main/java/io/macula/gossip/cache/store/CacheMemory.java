@@ -3,12 +3,15 @@ package io.macula.gossip.cache.store;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import com.github.benmanes.caffeine.cache.LoadingCache;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.support.NoOpCache;
 import org.springframework.cache.support.NullValue;
 import org.springframework.cache.support.SimpleValueWrapper;
 
@@ -40,14 +43,17 @@ public class CacheMemory {
 	 * Return whether reading an absent entry would call a loader, or may do so.
 	 */
 	public boolean hasLoader() {
-		return CacheStore.isLoadingCaffeine(this.cache.getNativeCache());
+		Object store = this.cache.getNativeCache();
+		return CacheStore.isCaffeine(store) && store instanceof LoadingCache;
 	}
 
 	/**
 	 * Return the keys, or {@code null} if the store cannot list them.
 	 */
 	public @Nullable Iterable<?> keys() {
-		return CacheStore.keysOf(this.cache.getNativeCache());
+		Object store = this.cache.getNativeCache();
+		Map<?, ?> entries = (store instanceof NoOpCache) ? Map.of() : CacheStore.entriesOf(store);
+		return (entries != null) ? entries.keySet() : null;
 	}
 
 	/**
@@ -121,7 +127,14 @@ public class CacheMemory {
 	 * The application's own class may hold further entries.
 	 */
 	public final boolean countsNoEntries() {
-		return WeakCache.followsStore(this.cache) && CacheStore.isEmpty(this.cache.getNativeCache());
+		if (!WeakCache.followsStore(this.cache)) {
+			return false;
+		}
+		Object store = this.cache.getNativeCache();
+		if (CacheStore.isCaffeine(store)) {
+			return ((com.github.benmanes.caffeine.cache.Cache<?, ?>) store).estimatedSize() == 0;
+		}
+		return store instanceof ConcurrentHashMap<?, ?> map && map.isEmpty();
 	}
 
 	public void clear() {

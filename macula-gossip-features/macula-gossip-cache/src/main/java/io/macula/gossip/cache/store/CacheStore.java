@@ -1,9 +1,9 @@
 package io.macula.gossip.cache.store;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.macula.gossip.cache.library.CacheLibrary;
 import org.jspecify.annotations.Nullable;
 
@@ -61,8 +61,9 @@ public enum CacheStore {
 		if (isShared(store) || isShared(cache)) {
 			return SHARED;
 		}
-		return (keysOf(store) != null || isLocalJCache(store) || (CACHE2K && Cache2kMemory.supports(store))) ? LOCAL
-				: UNKNOWN;
+		// An instance without caching still evicts on the others
+		return (entriesOf(store) != null || store instanceof NoOpCache || isLocalJCache(store) || isCache2k(store))
+				? LOCAL : UNKNOWN;
 	}
 
 	public static CacheMemory memoryOf(Cache cache) {
@@ -70,7 +71,7 @@ public enum CacheStore {
 		if (isJCache(store)) {
 			return new JCacheMemory(cache);
 		}
-		return (CACHE2K && Cache2kMemory.supports(store)) ? new Cache2kMemory(cache) : new CacheMemory(cache);
+		return isCache2k(store) ? new Cache2kMemory(cache) : new CacheMemory(cache);
 	}
 
 	public static boolean isSharedClass(Class<?> type) {
@@ -85,20 +86,12 @@ public enum CacheStore {
 		return CAFFEINE && store instanceof com.github.benmanes.caffeine.cache.Cache;
 	}
 
-	/**
-	 * Return whether a store is a map or a Caffeine cache without entries.
-	 */
-	static boolean isEmpty(Object store) {
-		return (store instanceof ConcurrentHashMap<?, ?> map) ? map.isEmpty()
-				: isCaffeine(store) && ((com.github.benmanes.caffeine.cache.Cache<?, ?>) store).estimatedSize() == 0;
-	}
-
-	static boolean isLoadingCaffeine(Object store) {
-		return CAFFEINE && store instanceof LoadingCache;
+	private static boolean isCache2k(Object store) {
+		return CACHE2K && store instanceof org.cache2k.Cache;
 	}
 
 	public static boolean isJCache(Object store) {
-		return JCACHE && JCacheMemory.supports(store);
+		return JCACHE && store instanceof javax.cache.Cache;
 	}
 
 	private static boolean isLocalJCache(Object store) {
@@ -106,31 +99,17 @@ public enum CacheStore {
 	}
 
 	/**
-	 * Return a live view of the keys of a map or a Caffeine cache, or {@code null} for
-	 * another store. A {@link NoOpCache} has none, and so counts as local: an instance
-	 * without caching still evicts on the others.
+	 * Return a live view of a map or a Caffeine cache, or {@code null} for another store.
 	 */
-	static @Nullable Iterable<?> keysOf(Object store) {
+	static @Nullable Map<?, ?> entriesOf(Object store) {
 		if (store instanceof ConcurrentHashMap<?, ?> map) {
-			return () -> map.keySet().stream().map(Object.class::cast).iterator();
+			return map;
 		}
-		if (store instanceof NoOpCache) {
-			return List.of();
-		}
-		return CAFFEINE ? CaffeineKeys.of(store) : null;
+		return isCaffeine(store) ? ((com.github.benmanes.caffeine.cache.Cache<?, ?>) store).asMap() : null;
 	}
 
 	private static boolean isIn(List<String> packages, Object object) {
 		return packages.stream().anyMatch(object.getClass().getName()::startsWith);
-	}
-
-	private static final class CaffeineKeys {
-
-		static @Nullable Iterable<?> of(Object store) {
-			return (store instanceof com.github.benmanes.caffeine.cache.Cache<?, ?> cache) ? cache.asMap().keySet()
-					: null;
-		}
-
 	}
 
 }

@@ -25,10 +25,6 @@ final class JCacheMemory extends CacheMemory {
 		this.store = (javax.cache.Cache<?, ?>) cache.getNativeCache();
 	}
 
-	static boolean supports(Object store) {
-		return store instanceof javax.cache.Cache;
-	}
-
 	@Override
 	public boolean isClosed() {
 		return this.store.isClosed();
@@ -87,7 +83,7 @@ final class JCacheMemory extends CacheMemory {
 			return this.store.unwrap(org.cache2k.Cache.class).keys();
 		}
 		if (isFrom("com.github.benmanes.caffeine.")) {
-			return CacheStore.keysOf(this.store.unwrap(com.github.benmanes.caffeine.cache.Cache.class));
+			return this.store.unwrap(com.github.benmanes.caffeine.cache.Cache.class).asMap().keySet();
 		}
 		// The reference implementation has only its iterator, in which an expired entry
 		// is null

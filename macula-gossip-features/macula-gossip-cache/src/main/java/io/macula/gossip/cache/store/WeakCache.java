@@ -33,8 +33,8 @@ public final class WeakCache {
 		this.name = cache.getName();
 		this.adapter = new WeakReference<>(inner);
 		this.store = new WeakReference<>(cache.getNativeCache());
-		this.newAdapter = (!followsStore(inner) && BareStore.supports(cache.getNativeCache())) ? BareStore::new
-				: constructorOf(inner);
+		this.newAdapter = (!followsStore(inner) && CacheStore.entriesOf(cache.getNativeCache()) != null)
+				? BareStore::new : constructorOf(inner);
 		this.transactionAware = inner != cache;
 	}
 
