@@ -111,7 +111,7 @@ public final class EvictionSender {
 
 	private void afterCompletion(String cache, @Nullable ReactiveEvictions reactive, Consumer<Boolean> send) {
 		if (reactive != null) {
-			reactive.execute(() -> Transactions.afterCompletion(() -> send.accept(false)));
+			reactive.add(() -> Transactions.afterCompletion(() -> send.accept(false)));
 		}
 		else if (!this.order.afterCompletion(send) && this.reactiveTransactions.get()) {
 			limitation(

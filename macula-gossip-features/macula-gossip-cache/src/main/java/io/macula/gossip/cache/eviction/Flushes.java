@@ -1,7 +1,6 @@
 package io.macula.gossip.cache.eviction;
 
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -30,7 +29,7 @@ final class Flushes {
 
 	private final OrderedEvictions evictions;
 
-	private Set<CompletableFuture<List<NodeName>>> waiting = new HashSet<>();
+	private Set<CompletableFuture<List<NodeName>>> waiting = ConcurrentHashMap.newKeySet();
 
 	private boolean calling;
 
@@ -69,16 +68,11 @@ final class Flushes {
 			first = !this.calling;
 			this.calling = true;
 		}
-		result.whenComplete((nodes, failure) -> giveUp(round, result));
+		result.whenComplete((nodes, failure) -> round.remove(result));
 		if (first) {
 			nextRound();
 		}
 		return result;
-	}
-
-	private synchronized void giveUp(Set<CompletableFuture<List<NodeName>>> round,
-			CompletableFuture<List<NodeName>> result) {
-		round.remove(result);
 	}
 
 	private void nextRound() {
@@ -89,7 +83,7 @@ final class Flushes {
 			if (!this.calling) {
 				return;
 			}
-			this.waiting = new HashSet<>();
+			this.waiting = ConcurrentHashMap.newKeySet();
 		}
 		String position = this.evictions.position().text();
 		this.broadcast.confirmSoon();
@@ -98,13 +92,9 @@ final class Flushes {
 			.allOf(others().stream().map((node) -> ask(node, position, behind)).toArray(CompletableFuture<?>[]::new))
 			.thenRun(() -> {
 				List<NodeName> nodes = List.copyOf(behind);
-				callers(round).forEach((result) -> this.broadcast.callbacks().execute(() -> result.complete(nodes)));
+				round.forEach((result) -> this.broadcast.callbacks().execute(() -> result.complete(nodes)));
 				nextRound();
 			});
-	}
-
-	private synchronized List<CompletableFuture<List<NodeName>>> callers(Set<CompletableFuture<List<NodeName>>> round) {
-		return List.copyOf(round);
 	}
 
 	@SuppressWarnings("NullAway") // JDK 17 does not read the core's type annotations

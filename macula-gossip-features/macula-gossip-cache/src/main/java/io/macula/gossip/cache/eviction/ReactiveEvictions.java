@@ -2,13 +2,12 @@ package io.macula.gossip.cache.eviction;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executor;
 
 /**
  * Holds the evictions of one call of a reactive method until its subscriber's transaction
  * has ended. Thread-safe.
  */
-public final class ReactiveEvictions implements Executor {
+public final class ReactiveEvictions {
 
 	private final List<Runnable> held = new ArrayList<>();
 
@@ -16,8 +15,7 @@ public final class ReactiveEvictions implements Executor {
 
 	private int transactions;
 
-	@Override
-	public void execute(Runnable send) {
+	void add(Runnable send) {
 		synchronized (this) {
 			if (!this.subscribed || this.transactions > 0) {
 				this.held.add(send);
