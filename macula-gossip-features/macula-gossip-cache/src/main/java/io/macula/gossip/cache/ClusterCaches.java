@@ -20,8 +20,8 @@ import io.macula.gossip.NodeName;
  * time to idle and counts no hit. Reads through Spring see it at once. A read of the
  * native cache sees it once the entry is removed, which can wait for a load. Record and
  * enum keys are matched without their class name. On the module path, open a record's
- * package to {@code io.macula.gossip.autoconfigure}. One scan of a cache's keys serves
- * all waiting evictions of such keys. Ehcache's {@code loader-writer} counts as a writer,
+ * package to {@code io.macula.gossip.cache}. One scan of a cache's keys serves all
+ * waiting evictions of such keys. Ehcache's {@code loader-writer} counts as a writer,
  * even if it only loads.
  * <p>
  * A value is not shared if its key was evicted after its load, or the load's transaction,

@@ -31,7 +31,7 @@ public final class UnreadableKeyException extends IllegalArgumentException {
 	 */
 	public String warningFor(String cache) {
 		String fix = NativeDetector.inNativeImage() ? KeyPattern.ADVICE
-				: "Add \"opens %s to io.macula.gossip.autoconfigure;\" to the module %s, or add that name to the package's existing opens."
+				: "Add \"opens %s to io.macula.gossip.cache;\" to the module %s, or add that name to the package's existing opens."
 					.formatted(this.type.getPackageName(), this.type.getModule().getName());
 		return "An eviction drops more than its entry from the cache '%s', because %s. %s".formatted(cache,
 				getMessage(), fix);

@@ -153,7 +153,7 @@ abstract class AbstractCacheContract {
 			assertDrops(subject, closed, true, () -> this.sender.changes().evict(this.sender.cache(subject), evicted));
 		}
 		assertThat(Warnings.in(output.toString().substring(start))).hasSize(2)
-			.allMatch((line) -> line.contains("opens jdk.net to io.macula.gossip.autoconfigure;"));
+			.allMatch((line) -> line.contains("opens jdk.net to io.macula.gossip.cache;"));
 	}
 
 	/**
