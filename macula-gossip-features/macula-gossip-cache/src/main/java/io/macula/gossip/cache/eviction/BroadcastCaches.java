@@ -119,7 +119,7 @@ public final class BroadcastCaches
 	private void tick() {
 		this.log.purge();
 		PauseLease lease = this.log.lease();
-		if (!lease.renew(this.broadcast.cluster().isRunning() && !this.flushes.others().isEmpty())) {
+		if (!lease.renew(this.broadcast.cluster().isRunning() && this.flushes.hasOthers())) {
 			// Finding the caches runs the application's code, which a timer must not
 			this.broadcast.handleLater(new Item("", EvictionQueues.ALL), lease::check);
 		}

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 import io.macula.gossip.GossipClusterService;
 import io.macula.gossip.GossipNode;
@@ -56,7 +57,7 @@ final class Flushes {
 
 	CompletableFuture<List<NodeName>> flush() {
 		this.evictions.sendOwed();
-		if (this.evictions.count() == 0 || others().isEmpty()) {
+		if (this.evictions.count() == 0 || !hasOthers()) {
 			return CompletableFuture.completedFuture(List.of());
 		}
 		CompletableFuture<List<NodeName>> result = new CompletableFuture<>();
@@ -89,7 +90,7 @@ final class Flushes {
 		this.broadcast.confirmSoon();
 		Set<NodeName> behind = ConcurrentHashMap.newKeySet();
 		CompletableFuture
-			.allOf(others().stream().map((node) -> ask(node, position, behind)).toArray(CompletableFuture<?>[]::new))
+			.allOf(others().map((node) -> ask(node, position, behind)).toArray(CompletableFuture<?>[]::new))
 			.thenRun(() -> {
 				List<NodeName> nodes = List.copyOf(behind);
 				round.forEach((result) -> this.broadcast.callbacks().execute(() -> result.complete(nodes)));
@@ -104,14 +105,17 @@ final class Flushes {
 			.handle((applied, failure) -> Boolean.TRUE.equals(applied) || behind.add(node));
 	}
 
-	List<NodeName> others() {
+	boolean hasOthers() {
+		return others().findAny().isPresent();
+	}
+
+	private Stream<NodeName> others() {
 		GossipClusterService cluster = this.broadcast.cluster();
 		return cluster.getTrustedNodes()
 			.stream()
 			.filter((node) -> this.evictions.audience().includes(node.application())
 					&& !node.name().equals(cluster.getNodeName()))
-			.map(GossipNode::name)
-			.toList();
+			.map(GossipNode::name);
 	}
 
 }
