@@ -18,6 +18,7 @@ import javax.net.ssl.SSLException;
 
 import io.macula.gossip.MessageTooLargeException;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.FanOutExecutor;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.DistributionLimits;
@@ -92,7 +93,7 @@ public final class Link {
 
 	private final AtomicReference<byte @Nullable []> deferredControl = new AtomicReference<>();
 
-	private final Runnable writeTask = () -> write(READ_AFTER_FAILED_WRITE);
+	private final WriteTask writeTask = new WriteTask();
 
 	private volatile @Nullable Executor writers;
 
@@ -172,7 +173,7 @@ public final class Link {
 	/**
 	 * Start the reader thread, or close the link if that fails.
 	 * @param threads creates the reader thread
-	 * @param writers runs each write on a thread of its own, because a write may block
+	 * @param writers runs the writes, of which one that blocks must delay no other
 	 */
 	public void start(OwnedThreads threads, Executor writers) {
 		this.writers = writers;
@@ -478,8 +479,7 @@ public final class Link {
 				writers.execute(this.writeTask);
 			}
 			catch (RuntimeException | Error ex) {
-				this.writerUnavailable = true;
-				this.writer.release();
+				this.writeTask.refused();
 				ThreadFaults.recordIfError(ex);
 			}
 		}
@@ -552,6 +552,21 @@ public final class Link {
 	@Override
 	public String toString() {
 		return "link to " + this.peer.name();
+	}
+
+	private final class WriteTask implements FanOutExecutor.Refusable {
+
+		@Override
+		public void run() {
+			write(READ_AFTER_FAILED_WRITE);
+		}
+
+		@Override
+		public void refused() {
+			Link.this.writerUnavailable = true;
+			Link.this.writer.release();
+		}
+
 	}
 
 }
