@@ -60,6 +60,8 @@ final class Admission {
 
 	private final NameCheck names = new NameCheck();
 
+	private volatile long admittedAt = System.nanoTime();
+
 	Admission(DistributionSettings settings, HandshakeNode self, LinkTable table, Prober prober, LinkReceiver receiver,
 			ScheduledExecutorService timer, Executor writers, ListenerThread listener, Challenges challenges) {
 		this.challenges = challenges;
@@ -71,6 +73,13 @@ final class Admission {
 		this.timer = timer;
 		this.writers = writers;
 		this.listener = listener;
+	}
+
+	/**
+	 * Return when a connection has last been authenticated.
+	 */
+	long admittedAt() {
+		return this.admittedAt;
 	}
 
 	/**
@@ -155,6 +164,7 @@ final class Admission {
 			link = new Link(peer, proof.cookie(), connection, this.settings, this.receiver);
 			this.table.claim(link, acceptance);
 			handshake.confirm(proof);
+			this.admittedAt = System.nanoTime();
 			timeout.cancel(false);
 			this.table.unregisterIncoming(acceptance);
 			this.table.reportUp(link);

@@ -46,11 +46,6 @@ final class Dialer {
 	 */
 	private static final long YIELD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	/**
-	 * How long to delay an attempt when the remote node should connect first.
-	 */
-	private static final long HEAD_START_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
 	private final DistributionSettings settings;
 
 	private final LinkTable table;
@@ -67,8 +62,11 @@ final class Dialer {
 
 	private final NodePorts ports;
 
+	private final HeadStart headStart;
+
 	Dialer(DistributionSettings settings, HandshakeNode self, LinkTable table, Connector connector,
-			ScheduledExecutorService timer) {
+			ScheduledExecutorService timer, HeadStart headStart) {
+		this.headStart = headStart;
 		this.settings = settings;
 		this.table = table;
 		this.self = self;
@@ -97,8 +95,8 @@ final class Dialer {
 			return;
 		}
 		try {
-			if (this.hostExecutor.waiting() > 0 && connectsFirst(node, this.settings.name())) {
-				this.timer.schedule(() -> submitDelayed(dial), HEAD_START_NANOS, TimeUnit.NANOSECONDS);
+			if (this.hostExecutor.waiting() > 0 && HeadStart.connectsFirst(node, this.settings.name())) {
+				this.timer.schedule(() -> submitDelayed(dial), HeadStart.BACKLOG_NANOS, TimeUnit.NANOSECONDS);
 			}
 			else {
 				submit(dial);
@@ -108,16 +106,6 @@ final class Dialer {
 			dial.end();
 			throw ex;
 		}
-	}
-
-	/**
-	 * Decide which of two nodes connects first when attempts are queuing. A backlog
-	 * usually means that many nodes have just discovered each other, and dialling from
-	 * both ends would double the work. Each node goes first for about half of its peers.
-	 */
-	static boolean connectsFirst(NodeName node, NodeName other) {
-		boolean greater = node.compareTo(other) > 0;
-		return greater == (((node.value().hashCode() ^ other.value().hashCode()) & 1) == 0);
 	}
 
 	private void submitDelayed(Dial dial) {
@@ -135,6 +123,11 @@ final class Dialer {
 	}
 
 	private void submit(Dial dial) {
+		Destination destination = dial.destination();
+		if (destination != null && this.headStart.isBeingDialled(destination, dial.since(), System.nanoTime())) {
+			this.timer.schedule(() -> submitDelayed(dial), HeadStart.RECHECK_NANOS, TimeUnit.NANOSECONDS);
+			return;
+		}
 		FairHostExecutor.Task hostTask = new FairHostExecutor.Task() {
 
 			@Override
@@ -157,7 +150,6 @@ final class Dialer {
 			}
 
 		};
-		Destination destination = dial.destination();
 		if (destination != null) {
 			this.hostExecutor.submit(destination.address(), destination.known(), hostTask);
 		}

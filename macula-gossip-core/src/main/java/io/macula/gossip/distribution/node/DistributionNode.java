@@ -1,10 +1,12 @@
 package io.macula.gossip.distribution.node;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -14,6 +16,7 @@ import java.util.stream.Stream;
 
 import io.macula.gossip.CallException;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.concurrent.FanOutExecutor;
 import io.macula.gossip.concurrent.OwnedThreads;
 import io.macula.gossip.concurrent.ThreadFaults;
 import io.macula.gossip.distribution.Destination;
@@ -129,7 +132,9 @@ public final class DistributionNode implements LinkLayer {
 		this.threads = settings.threads();
 		this.timer = this.threads.timer("gossip-timer-" + settings.name());
 		this.writers = this.threads.elastic("gossip-writer-" + settings.name(), Integer.MAX_VALUE);
-		this.writers.setCorePoolSize(1);
+		// The second stands by while the first writes
+		this.writers.setCorePoolSize(2);
+		Executor writes = new FanOutExecutor(this.writers);
 		this.listener = new ListenerThread(listener);
 		this.drops = new DroppedMessages(this.listener);
 		this.identifiers = new Identifiers(settings.name(), this.incarnation);
@@ -144,11 +149,12 @@ public final class DistributionNode implements LinkLayer {
 				new Delivery(this.identifiers, this.table), this.drops);
 		Challenges challenges = new Challenges();
 		HandshakeNode self = settings.self(this.incarnation);
-		this.local = new LocalLink(settings, self, this.incoming, this.writers);
-		this.dialer = new Dialer(settings, self, this.table,
-				new Connector(settings, this.table, this.incoming, this.timer, this.writers, challenges), this.timer);
-		this.admission = new Admission(settings, self, this.table, this.prober, this.incoming, this.timer, this.writers,
+		this.local = new LocalLink(settings, self, this.incoming, writes);
+		this.admission = new Admission(settings, self, this.table, this.prober, this.incoming, this.timer, writes,
 				this.listener, challenges);
+		this.dialer = new Dialer(settings, self, this.table,
+				new Connector(settings, this.table, this.incoming, this.timer, writes, challenges), this.timer,
+				new HeadStart(this::isAcceptingFrom, this.admission::admittedAt));
 	}
 
 	/**
@@ -185,6 +191,11 @@ public final class DistributionNode implements LinkLayer {
 		acceptor.start();
 		long quarter = this.settings.links().getTickTime().toNanos() / IdleTimeoutInput.QUARTERS;
 		this.timer.scheduleWithFixedDelay(this::checkForStalls, quarter, quarter, TimeUnit.NANOSECONDS);
+	}
+
+	private boolean isAcceptingFrom(InetAddress address) {
+		LinkAcceptor acceptor = this.acceptor;
+		return acceptor != null && acceptor.isAcceptingFrom(address);
 	}
 
 	private void checkForStalls() {

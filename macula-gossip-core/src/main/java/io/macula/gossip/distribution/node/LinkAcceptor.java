@@ -1,6 +1,7 @@
 package io.macula.gossip.distribution.node;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -94,6 +95,10 @@ final class LinkAcceptor {
 
 	int port() {
 		return this.server.getLocalPort();
+	}
+
+	boolean isAcceptingFrom(InetAddress address) {
+		return this.pendingHandshakes.hasAnyFrom(address);
 	}
 
 	long droppedHandshakes() {

@@ -96,6 +96,10 @@ final class PendingHandshakes {
 		return evicted != null;
 	}
 
+	synchronized boolean hasAnyFrom(InetAddress address) {
+		return this.counts.ofAddress(address) > 0;
+	}
+
 	/**
 	 * Return how many connections were refused or evicted.
 	 */

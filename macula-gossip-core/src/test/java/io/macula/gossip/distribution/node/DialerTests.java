@@ -70,10 +70,10 @@ class DialerTests {
 			List<NodeName> first = new ArrayList<>();
 			List<NodeName> second = new ArrayList<>();
 			others.forEach((other, destination) -> {
-				assertThat(Dialer.connectsFirst(other, node.name()))
+				assertThat(HeadStart.connectsFirst(other, node.name()))
 					.as("for any two nodes, connectsFirst() chooses exactly one node to open the connection")
-					.isNotEqualTo(Dialer.connectsFirst(node.name(), other));
-				(Dialer.connectsFirst(other, node.name()) ? second : first).add(other);
+					.isNotEqualTo(HeadStart.connectsFirst(node.name(), other));
+				(HeadStart.connectsFirst(other, node.name()) ? second : first).add(other);
 				node.node().connect(other, destination);
 			});
 			assertThat(first).isNotEmpty();
@@ -82,6 +82,16 @@ class DialerTests {
 			assertThat(next(1)).containsExactly(waiting);
 			assertThat(next(first.size())).isEqualTo(first);
 			assertThat(next(second.size())).containsExactlyInAnyOrderElementsOf(second);
+		}
+	}
+
+	@Test
+	void whenAConnectionFromTheHostNeverFinishesItsHandshakeShouldStillDial() throws Exception {
+		NodeName name = NodeName.of("other@127.0.0.1");
+		try (TestNode node = TestNode.start(Loopback.freePort(), "n0@127.0.0.1", TestNode.Options::encrypted);
+				Socket pending = new Socket(HOST, node.node().port())) {
+			node.node().connect(name, Destination.at(HOST, listen(name), 0).encrypting(true));
+			assertThat(next(1)).containsExactly(name);
 		}
 	}
 
