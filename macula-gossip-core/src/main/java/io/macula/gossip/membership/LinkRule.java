@@ -3,6 +3,7 @@ package io.macula.gossip.membership;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 import io.macula.gossip.NodeDownReason;
@@ -94,7 +95,11 @@ final class LinkRule implements ConnectionRule {
 
 	private final long connectTimeout;
 
-	LinkRule(Transitions transitions, RandomGenerator random, Duration interval, FailureDetection limits) {
+	private final LongSupplier readDelay;
+
+	LinkRule(Transitions transitions, RandomGenerator random, Duration interval, FailureDetection limits,
+			LongSupplier readDelay) {
+		this.readDelay = readDelay;
 		this.transitions = transitions;
 		this.random = random;
 		this.interval = interval.toNanos();
@@ -200,6 +205,10 @@ final class LinkRule implements ConnectionRule {
 	public void linkDown(MemberEntry entry, NodeDownReason reason, String cause, long now) {
 		if (entry.isUp()) {
 			lost(entry, now);
+			if (reason == NodeDownReason.LEFT) {
+				// It announces itself if it returns
+				entry.keepUntil = now;
+			}
 			if (reason == NodeDownReason.LINK_CLOSED && mayRedialAtOnce(entry, now)) {
 				entry.redialled = true;
 				entry.afterRedialAt = entry.reconnectAt;
@@ -304,7 +313,7 @@ final class LinkRule implements ConnectionRule {
 			this.transitions.probe(entry, false);
 		}
 		if (entry.state() == NodeState.CONNECTED) {
-			if (silence >= this.suspectAfter) {
+			if (silence >= suspectAfter()) {
 				entry.suspected();
 				entry.downAt = now + this.probeTimeout;
 				probeByDatagram(entry, now);
@@ -321,6 +330,13 @@ final class LinkRule implements ConnectionRule {
 		}
 	}
 
+	/**
+	 * The last announcement may have arrived earlier than it was read.
+	 */
+	private long suspectAfter() {
+		return this.suspectAfter - this.readDelay.getAsLong();
+	}
+
 	private long metadataDeadline(MemberEntry entry) {
 		return MonotonicTime.later(entry.metadataDeadline, MonotonicTime
 			.earlier(this.transitions.arrivedAt() + METADATA_TIMEOUT, entry.metadataDeadline + METADATA_GRACE));
@@ -334,7 +350,7 @@ final class LinkRule implements ConnectionRule {
 	@Override
 	public long deadline(MemberEntry entry, long detectFrom) {
 		if (entry.state() == NodeState.CONNECTED) {
-			long silent = entry.lastAliveAt + (entry.isProbed() ? this.suspectAfter : this.probeAfter);
+			long silent = entry.lastAliveAt + (entry.isProbed() ? suspectAfter() : this.probeAfter);
 			return (entry.upEventPending) ? MonotonicTime.earlier(silent, metadataDeadline(entry)) : silent;
 		}
 		return MonotonicTime.earlier(entry.probedAt + this.interval / UDP_PROBES_PER_INTERVAL,

@@ -70,7 +70,8 @@ public final class Membership {
 		this.transitions = new Transitions(effects);
 		this.localHealth = new LocalHealth(this.interval, settings.mode() == ConnectionMode.HEARTBEAT, now);
 		this.rule = switch (settings.mode()) {
-			case DISTRIBUTION -> new LinkRule(this.transitions, random, settings.interval(), settings.limits());
+			case DISTRIBUTION -> new LinkRule(this.transitions, random, settings.interval(), settings.limits(),
+					() -> settings.readDelayNanos(view().size()));
 			case HEARTBEAT -> new HeartbeatRule(this.transitions, this.localHealth, settings);
 		};
 		this.suspectAfter = settings.limits().suspectAfter().toNanos();
@@ -209,7 +210,7 @@ public final class Membership {
 	 * @param now the current time
 	 */
 	public void linkDown(NodeName node, String cause, long now) {
-		ifKnown(node, now, (entry) -> this.rule.linkDown(entry, NodeDownReason.LINK_CLOSED, cause, now));
+		linkDown(node, NodeDownReason.LINK_CLOSED, cause, now);
 	}
 
 	/**
@@ -219,7 +220,19 @@ public final class Membership {
 	 * @param now the current time
 	 */
 	public void linkLeft(NodeName node, String cause, long now) {
-		ifKnown(node, now, (entry) -> this.rule.linkDown(entry, NodeDownReason.LEFT, cause, now));
+		linkDown(node, NodeDownReason.LEFT, cause, now);
+	}
+
+	/**
+	 * Without lambdas, whose first use would delay the first down event.
+	 */
+	private void linkDown(NodeName node, NodeDownReason reason, String cause, long now) {
+		MemberEntry entry = this.table.get(node);
+		if (entry != null) {
+			this.rule.linkDown(entry, reason, cause, now);
+			entryChanged(entry, now);
+			this.table.update(entry);
+		}
 	}
 
 	/**

@@ -23,6 +23,9 @@ public record MembershipSettings(ConnectionMode mode, Duration interval, Failure
 
 	private static final int MIN_PER_SOURCE = 64;
 
+	/** With more nodes, reading at this rate takes fewer wake-ups. */
+	private static final int READS_PER_INTERVAL = 15;
+
 	/**
 	 * Create settings for announcements that cannot be forged, with no quota per address.
 	 * @param mode what makes a node count as connected
@@ -32,6 +35,18 @@ public record MembershipSettings(ConnectionMode mode, Duration interval, Failure
 	 */
 	public MembershipSettings(ConnectionMode mode, Duration interval, FailureDetection limits, int maxNodes) {
 		this(mode, interval, limits, maxNodes, maxNodes, false);
+	}
+
+	/**
+	 * Return how long announcements may wait to be read. That is zero unless a read would
+	 * find several, and the timeouts leave room for it.
+	 * @param nodes the number of known nodes
+	 * @return the time in nanoseconds
+	 */
+	public long readDelayNanos(int nodes) {
+		long interval = this.interval.toNanos();
+		return (nodes > READS_PER_INTERVAL && this.mode == ConnectionMode.DISTRIBUTION
+				&& this.limits.suspectAfter().toNanos() >= 2 * interval) ? interval / READS_PER_INTERVAL : 0;
 	}
 
 	/**

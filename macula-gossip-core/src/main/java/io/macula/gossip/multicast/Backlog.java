@@ -32,6 +32,10 @@ final class Backlog {
 		this.bytes = 0;
 	}
 
+	boolean exceedsHalfTheBuffer() {
+		return this.bytes > this.capacity / 2;
+	}
+
 	boolean exceedsBuffer() {
 		return this.bytes > this.capacity;
 	}

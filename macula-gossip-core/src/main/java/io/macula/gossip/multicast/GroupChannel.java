@@ -353,6 +353,13 @@ public final class GroupChannel implements AnnouncementChannel {
 		default void overloaded() {
 		}
 
+		/**
+		 * Return how long datagrams to the group may wait, so that many are read at once.
+		 */
+		default long readDelayNanos() {
+			return 0;
+		}
+
 	}
 
 }

@@ -14,9 +14,10 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
-import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads from all receiving sockets through one selector. Sockets are read in rotation, so
  * a busy one cannot starve the others. A socket that fails is suspended briefly, while
- * the others are still read. Thread-safe.
+ * the others are still read. So is a group's socket in a large cluster, which is then
+ * read in batches. Thread-safe.
  */
 final class ReceiveSockets implements Closeable {
 
@@ -38,6 +40,9 @@ final class ReceiveSockets implements Closeable {
 
 	private static final Duration SUSPENSION = Duration.ofMillis(500);
 
+	/** How long a flood is expected to go on. */
+	private static final Duration FLOOD = Duration.ofSeconds(5);
+
 	private final Selector selector;
 
 	private final Reader reader;
@@ -46,9 +51,15 @@ final class ReceiveSockets implements Closeable {
 
 	private final Object receiveLock = new Object();
 
-	private final List<SelectionKey> suspended = new ArrayList<>();
+	/**
+	 * When each suspended socket is read again.
+	 */
+	private final Map<SelectionKey, Long> suspended = new HashMap<>();
 
-	private long suspendedUntil;
+	/**
+	 * Until then datagrams do not wait, because a flood would overflow the buffer.
+	 */
+	private long floodedUntil = System.nanoTime();
 
 	/**
 	 * The socket of the datagram being handled. Confined to the receiving thread.
@@ -140,10 +151,9 @@ final class ReceiveSockets implements Closeable {
 	}
 
 	private @Nullable IOException receiveOnce(ByteBuffer buffer, Duration timeout, Handler handler) throws IOException {
-		this.selector.select(timeout(timeout).toMillis());
-		if (!this.suspended.isEmpty() && System.nanoTime() - this.suspendedUntil >= 0) {
-			this.suspended.forEach(ReceiveSockets::enable);
-			this.suspended.clear();
+		this.selector.select(timeoutMillis(timeout));
+		if (resumeDue()) {
+			this.selector.selectNow();
 		}
 		IOException failure = null;
 		Iterator<SelectionKey> ready = this.selector.selectedKeys().iterator();
@@ -158,7 +168,8 @@ final class ReceiveSockets implements Closeable {
 			}
 			catch (IOException ex) {
 				failure = ex;
-				suspend(key);
+				// One that keeps failing is always ready, and would cause a busy loop
+				suspend(key, SUSPENSION.toNanos());
 			}
 		}
 		return failure;
@@ -170,6 +181,9 @@ final class ReceiveSockets implements Closeable {
 		for (int i = 0; i < MAX_BATCH; i++) {
 			InetSocketAddress source = (InetSocketAddress) this.reader.read(channel, buffer.clear());
 			if (source == null) {
+				if (registration.arrival() == Arrival.GROUP) {
+					deferNextRead(key, registration.backlog(), handler.readDelayNanos());
+				}
 				registration.backlog().clear();
 				return;
 			}
@@ -185,21 +199,42 @@ final class ReceiveSockets implements Closeable {
 	}
 
 	/**
-	 * Suspend a failed socket. One that keeps failing is always ready, and would cause a
-	 * busy loop.
+	 * Let the next datagrams queue up, because a wake-up costs far more than a datagram.
 	 */
-	private void suspend(SelectionKey key) {
-		if (this.suspended.isEmpty()) {
-			this.suspendedUntil = System.nanoTime() + SUSPENSION.toNanos();
+	private void deferNextRead(SelectionKey key, Backlog backlog, long nanos) {
+		long now = System.nanoTime();
+		if (backlog.exceedsHalfTheBuffer()) {
+			this.floodedUntil = now + FLOOD.toNanos();
 		}
-		this.suspended.add(key);
+		else if (nanos > 0 && now - this.floodedUntil >= 0) {
+			suspend(key, nanos);
+		}
+	}
+
+	private void suspend(SelectionKey key, long nanos) {
+		this.suspended.put(key, System.nanoTime() + nanos);
 		if (key.isValid()) {
 			key.interestOps(0);
 		}
 	}
 
-	private Duration timeout(Duration wanted) {
-		return (this.suspended.isEmpty() || wanted.compareTo(SUSPENSION) < 0) ? wanted : SUSPENSION;
+	private boolean resumeDue() {
+		long now = System.nanoTime();
+		return this.suspended.entrySet().removeIf((entry) -> {
+			boolean due = now - entry.getValue() >= 0;
+			if (due) {
+				enable(entry.getKey());
+			}
+			return due;
+		});
+	}
+
+	private long timeoutMillis(Duration wanted) {
+		long millis = wanted.toMillis();
+		for (long until : this.suspended.values()) {
+			millis = Math.min(millis, Math.max(0, TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime())) + 1);
+		}
+		return millis;
 	}
 
 	private static Backlog backlog(DatagramChannel channel) throws IOException {

@@ -76,10 +76,10 @@ class RedialTests {
 	}
 
 	@Test
-	void nodeThatLeftTheClusterShouldNotBeRedialledImmediately() {
+	void nodeThatLeftTheClusterShouldNotBeRedialled() {
 		link(true, 1000);
 		this.membership.linkLeft(A, "left", this.now);
-		assertThat(millisToNextDial()).isBetween(750L, 1510L);
+		assertThat(millisToNextDial()).isEqualTo(10_000);
 	}
 
 	@Test

@@ -22,10 +22,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.atLeastOnce;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.times;
 
 /**
  * Tests for {@link ReceiveSockets}.
@@ -120,6 +124,25 @@ class ReceiveSocketsTests {
 			receive(sockets);
 			receive(sockets);
 			assertThat(this.received).contains("hello");
+		}
+	}
+
+	@Test
+	void withAReadDelayShouldLetOnlyTheGroupsDatagramsWait() throws IOException {
+		GroupChannel.Handler handler = mock();
+		given(handler.readDelayNanos()).willReturn(Duration.ofHours(1).toNanos());
+		try (ReceiveSockets sockets = new ReceiveSockets((source) -> Origin.OTHER)) {
+			sockets.add(this.broken, Arrival.GROUP, (source) -> true);
+			sockets.add(this.healthy, Arrival.UNICAST, (source) -> true);
+			for (int round = 0; round < 2; round++) {
+				for (DatagramChannel channel : List.of(this.broken, this.healthy)) {
+					send("hello", channel);
+					awaitArrival(channel);
+				}
+				sockets.receive(ByteBuffer.allocate(100), TIMEOUT, handler);
+			}
+			then(handler).should().received(any(), any(), eq(Arrival.GROUP), any());
+			then(handler).should(times(2)).received(any(), any(), eq(Arrival.UNICAST), any());
 		}
 	}
 

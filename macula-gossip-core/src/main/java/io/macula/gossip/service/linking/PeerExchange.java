@@ -325,6 +325,10 @@ final class PeerExchange {
 		}
 		remote.advertised = new PeerList(list.host(), list.port(), List.of());
 		if (summary != null) {
+			if (summary.digest() != remote.summary.digest()) {
+				// It is still finding members, which takes long in a large cluster
+				this.newcomers.replace(sender, REVIEWS_TO_AGREE + 1);
+			}
 			remote.summary = summary;
 			compare(link, remote);
 			return false;

@@ -97,6 +97,11 @@ final class AnnouncementReceiver implements GroupChannel.Handler {
 	}
 
 	@Override
+	public long readDelayNanos() {
+		return this.settings.membership().readDelayNanos(this.loop.view().size());
+	}
+
+	@Override
 	public void overloaded() {
 		this.overloaded = true;
 	}
