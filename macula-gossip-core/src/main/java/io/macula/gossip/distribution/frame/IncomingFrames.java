@@ -207,7 +207,9 @@ public final class IncomingFrames implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		this.frames.values().forEach((frame) -> frame.reservation.close());
+		for (Frame frame : this.frames.values()) {
+			frame.reservation.close();
+		}
 		this.frames.clear();
 		this.current = null;
 	}

@@ -350,10 +350,14 @@ public final class OutgoingFrames {
 		this.lock.lock();
 		try {
 			this.closed = true;
-			this.control.forEach((frame) -> resizeControl(-cost(frame)));
+			for (byte[] frame : this.control) {
+				resizeControl(-cost(frame));
+			}
 			this.control.clear();
 			this.states.clear();
-			this.data.forEach((frame) -> this.memory.release(cost(frame)));
+			for (byte[] frame : this.data) {
+				this.memory.release(cost(frame));
+			}
 			this.data.clear();
 			this.patient.clear();
 			this.memory.wakeUp();

@@ -380,11 +380,11 @@ public final class Calls {
 	 * @param reason a description of why it was closed
 	 */
 	void closed(Link link, String reason) {
-		this.open.forEach((reference, call) -> {
-			if (call.link() == link) {
-				end(reference, Reason.NODE_DOWN, "the link to the node closed: " + reason);
+		for (Map.Entry<ReferenceTerm, Call> call : this.open.entrySet()) {
+			if (call.getValue().link() == link) {
+				end(call.getKey(), Reason.NODE_DOWN, "the link to the node closed: " + reason);
 			}
-		});
+		}
 	}
 
 	/**

@@ -119,6 +119,13 @@ public final class Departures {
 	 * Keep the pod's name, and the shortest entries that fit, such as the zone.
 	 */
 	private static GossipNode withoutLargeMetadata(GossipNode node) {
+		int total = 0;
+		for (Map.Entry<String, String> entry : node.metadata().entrySet()) {
+			total += length(entry);
+		}
+		if (total <= MAX_METADATA_CHARS) {
+			return node;
+		}
 		Map<String, String> kept = new HashMap<>();
 		int chars = 0;
 		for (Map.Entry<String, String> entry : node.metadata()

@@ -75,6 +75,9 @@ final class StalledLinks {
 	}
 
 	void unlinked(NodeName node) {
+		if (!this.stalls.containsKey(node)) {
+			return;
+		}
 		long now = this.settings.transport().nanoTime();
 		this.stalls.computeIfPresent(node, (name, stall) -> (stall.closedAt() != null) ? stall
 				: new Stall(stall.description(), stall.inbound(), stall.beforeUp(), now));

@@ -108,12 +108,14 @@ final class SessionEffects implements GossipLoop.Owner {
 		// First, so that a feature that misses the node can ask why
 		this.state.departures()
 			.down(member, this.state.toNode(member), reason, graceful, this.state.settings().transport().nanoTime());
-		boolean trusted = this.state.trusted().remove(member.name());
+		Departure.Trust trust = trust(this.state.trusted().remove(member.name()));
 		this.state.outage().down(member.name());
 		this.session.links().down(member.name(), cause);
 		this.state.reporting().publish((service) -> {
-			NodeDownEvent event = new NodeDownEvent(service, this.state.toNode(member), reason, graceful);
-			this.state.downEvents().down(event, this.state.departures().causeOf(member.name(), null), trust(trusted));
+			// Capturing a boolean would make the JVM generate four more classes here
+			NodeDownEvent event = new NodeDownEvent(service, this.state.toNode(member), reason,
+					cause == NodeDownReason.LEFT);
+			this.state.downEvents().down(event, this.state.departures().causeOf(member.name(), null), trust);
 			return event;
 		});
 	}
