@@ -27,12 +27,12 @@ final class MeshCost {
 	/** Each link has one keep-alive in this time. */
 	private static final Duration IDLE = Duration.ofSeconds(15);
 
-	/** From this size, joins without a break would keep two cores busy. */
-	private static final int BUSY = 60;
+	/** Up to this size, nodes join without a break, which overloads two cores. */
+	private static final int BUSY = 75;
 
 	private static final List<String> COSTS = List.of("System", "Nodes", "Idle (% of a core for each node)",
-			"Join (segments)", "Join (CPU s)", "Stop (segments)", "Stop (CPU s)", "Leader's stop (segments)",
-			"Leader's stop (CPU s)");
+			"Join (connections)", "Join (segments)", "Join (CPU s)", "Stop (segments)", "Stop (CPU s)", "Leader's stop (segments)",
+			"Leader's stop (datagrams)", "Leader's stop (CPU s)");
 
 	private static final List<String> FAULTS = List.of("False downs", "Leaders", "Two at once", "Runs", "Repeated",
 			"Missed");
@@ -92,15 +92,16 @@ final class MeshCost {
 	 */
 	void measureLarge() throws IOException, InterruptedException {
 		Table table = new Table(Stream.concat(COSTS.stream(), FAULTS.stream()).toArray(String[]::new));
-		restart(table, "with a leader", ours("job"), "FFLFFLFFLF", 60, 80, 100);
-		restart(table, "without a leader", ours("none"), "FFL", 80, 100);
-		restart(table, "JGroups", jgroups(), "FFL", 100);
+		restart(table, "with a leader", ours("job"), 60, 100);
+		restart(table, "baseline", ours("job").withBaseline(), 60);
+		restart(table, "JGroups", jgroups(), 60);
 	}
 
-	private void restart(Table table, String system, JavaProgram program, String turns, int... sizes)
+	private void restart(Table table, String system, JavaProgram program, int... sizes)
 			throws IOException, InterruptedException {
 		try (MeshProcesses mesh = new MeshProcesses(program, JVMS_OF_LARGE, this.ports.next())) {
 			for (int size : this.brief ? new int[] { JVMS_OF_LARGE } : sizes) {
+				String turns = (size > BUSY) ? "FFLFFLFFLF" : "FFL";
 				table.row(Stream
 					.concat(replace(mesh, system, size, this.brief ? "FL" : turns).stream(), faults(mesh).stream())
 					.toArray());
@@ -131,11 +132,11 @@ final class MeshCost {
 			((turn == 'L') ? leaderStops : stops).add(Usage.of(mesh, () -> mesh.stop((turn == 'L') ? 0 : size / 2)));
 			joins.add(Usage.of(mesh, () -> mesh.grow(size)));
 		}
-		ToDoubleFunction<Usage> segments = (usage) -> Math
-			.rint(Math.max(0, usage.segments() - idle.segments() / idle.seconds() * usage.seconds()));
-		return List.of(system, size, 100 * idle.cpu() / idle.seconds() / size, median(joins, segments),
-				median(joins, Usage::cpu), median(stops, segments), median(stops, Usage::cpu),
-				median(leaderStops, segments), median(leaderStops, Usage::cpu));
+		ToDoubleFunction<Usage> segments = (usage) -> usage.beyond(idle, Usage::segments);
+		return List.of(system, size, 100 * idle.cpu() / idle.seconds() / size, median(joins, Usage::connections),
+				median(joins, segments), median(joins, Usage::cpu), median(stops, segments), median(stops, Usage::cpu),
+				median(leaderStops, segments), median(leaderStops, (usage) -> usage.beyond(idle, Usage::datagrams)),
+				median(leaderStops, Usage::cpu));
 	}
 
 	/**
@@ -174,24 +175,37 @@ final class MeshCost {
 	/**
 	 * What the whole mesh has used during an action, and the time after it.
 	 */
-	private record Usage(double segments, double cpu, double seconds) {
+	private record Usage(double connections, double segments, double datagrams, double cpu, double seconds) {
 
 		static Usage of(MeshProcesses mesh, Action action) throws IOException, InterruptedException {
-			Usage before = new Usage(outSegments(), mesh.cpuSeconds(), System.nanoTime() / 1e9);
+			Usage before = total(mesh);
 			action.run();
 			mesh.idle(AFTERMATH);
 			mesh.awaitComplete();
-			return new Usage(outSegments() - before.segments, mesh.cpuSeconds() - before.cpu,
-					System.nanoTime() / 1e9 - before.seconds);
+			Usage after = total(mesh);
+			return new Usage(after.connections - before.connections, after.segments - before.segments,
+					after.datagrams - before.datagrams, after.cpu - before.cpu, after.seconds - before.seconds);
 		}
 
-		private static long outSegments() throws IOException {
-			List<List<String>> tcp = Files.readAllLines(Path.of("/proc/net/snmp"))
+		private static Usage total(MeshProcesses mesh) throws IOException, InterruptedException {
+			return new Usage(counter("Tcp:", "PassiveOpens"), counter("Tcp:", "OutSegs"),
+					counter("Udp:", "OutDatagrams"), mesh.cpuSeconds(), System.nanoTime() / 1e9);
+		}
+
+		private static long counter(String protocol, String name) throws IOException {
+			List<List<String>> rows = Files.readAllLines(Path.of("/proc/net/snmp"))
 				.stream()
-				.filter((line) -> line.startsWith("Tcp:"))
+				.filter((line) -> line.startsWith(protocol))
 				.map((line) -> List.of(line.split(" ")))
 				.toList();
-			return Long.parseLong(tcp.get(1).get(tcp.get(0).indexOf("OutSegs")));
+			return Long.parseLong(rows.get(1).get(rows.get(0).indexOf(name)));
+		}
+
+		/**
+		 * Return a count without what an idle mesh has in the same time.
+		 */
+		double beyond(Usage idle, ToDoubleFunction<Usage> count) {
+			return Math.rint(Math.max(0, count.applyAsDouble(this) - count.applyAsDouble(idle) / idle.seconds * this.seconds));
 		}
 
 	}
