@@ -53,7 +53,7 @@ import org.springframework.integration.leader.event.OnGrantedEvent;
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @NotScanned
-@Import({ LeaderOnlyPostProcessor.class, AdviceOrderPostProcessor.class })
+@Import({ LeaderOnlyPostProcessor.class, AdviceOrderPostProcessor.class, GossipLeaderViewAutoConfiguration.class })
 public final class GossipLeaderAutoConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
