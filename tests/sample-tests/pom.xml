@@ -12,6 +12,10 @@
 	<name>sample-tests</name>
 	<description>Tests that use the sample as a fixture: dashboards, documentation, processes and containers; never published</description>
 
+	<properties>
+		<test.forks>2</test.forks>
+	</properties>
+
 	<dependencyManagement>
 		<dependencies>
 			<dependency>
@@ -59,6 +63,16 @@
 			<scope>test</scope>
 		</dependency>
 		<!-- Only for compiling the manual's snippets -->
+		<dependency>
+			<groupId>com.hazelcast</groupId>
+			<artifactId>hazelcast</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.session</groupId>
+			<artifactId>spring-session-core</artifactId>
+			<scope>test</scope>
+		</dependency>
 		<dependency>
 			<groupId>com.github.ben-manes.caffeine</groupId>
 			<artifactId>caffeine</artifactId>

@@ -100,6 +100,9 @@ class DocumentedSnippetsIT {
 			import org.testcontainers.images.builder.ImageFromDockerfile;
 			import org.testcontainers.lifecycle.Startables;
 			import static org.awaitility.Awaitility.await;
+			import com.hazelcast.core.HazelcastInstance;
+			import org.springframework.session.MapSessionRepository;
+			import org.springframework.session.config.annotation.web.http.EnableSpringHttpSession;
 			import org.springframework.stereotype.*;
 			import org.springframework.transaction.annotation.*;
 			import org.springframework.transaction.event.*;
