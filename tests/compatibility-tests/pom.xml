@@ -13,6 +13,7 @@
 	<description>Tests with Spring Boot 3.5, the baseline release and a Windows JDK; never published</description>
 
 	<properties>
+		<test.forks>2</test.forks>
 		<bouncycastle.version>1.87</bouncycastle.version>
 	</properties>
 
