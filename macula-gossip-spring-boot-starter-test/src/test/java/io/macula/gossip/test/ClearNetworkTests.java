@@ -22,7 +22,7 @@ class ClearNetworkTests {
 			"macula.gossip.failure-detection.forget-after=15m" })
 	void whenNetworkIsClearedShouldForgetItsNodes(String property) {
 		new ApplicationContextRunner()
-			.withUserConfiguration(TestNetworkCombinationsTests.Application.class, TestNetworkConfiguration.class)
+			.withUserConfiguration(TestNetworkCombinationsIT.Application.class, TestNetworkConfiguration.class)
 			.withPropertyValues(property)
 			.run((context) -> {
 				GossipTestNetwork network = context.getBean(GossipTestNetwork.class);

@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests the in-memory network with Spring MVC, WebFlux or neither, and with and without
  * Actuator and Micrometer.
  */
-class TestNetworkCombinationsTests {
+class TestNetworkCombinationsIT {
 
 	@ParameterizedTest
 	@CsvSource({ "NONE,true,true", "NONE,true,false", "NONE,false,true", "NONE,false,false", "SERVLET,true,true",
@@ -70,7 +70,7 @@ class TestNetworkCombinationsTests {
 	 * Return the auto-configurations of the hidden packages.
 	 */
 	private static String autoConfigurations(List<String> packages) {
-		return ImportCandidates.load(AutoConfiguration.class, TestNetworkCombinationsTests.class.getClassLoader())
+		return ImportCandidates.load(AutoConfiguration.class, TestNetworkCombinationsIT.class.getClassLoader())
 			.getCandidates()
 			.stream()
 			.filter((name) -> packages.stream().anyMatch(name::startsWith))

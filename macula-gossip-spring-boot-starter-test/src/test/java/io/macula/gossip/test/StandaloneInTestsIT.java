@@ -20,9 +20,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@code macula.gossip.standalone=true}, alone and combined with the test
  * annotations.
  */
-@SpringBootTest(classes = StandaloneInTestsTests.Application.class,
+@SpringBootTest(classes = StandaloneInTestsIT.Application.class,
 		properties = { "macula.gossip.standalone=true", "macula.gossip.secret=${UNSET_SECRET}" })
-class StandaloneInTestsTests {
+class StandaloneInTestsIT {
 
 	private static boolean runsJob(ApplicationContext context) {
 		AtomicBoolean ran = new AtomicBoolean();

@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * nodes.
  */
 @Timeout(60)
-class ErlangCookieFileTests {
+class ErlangCookieFileIT {
 
 	private static final String EVIL = "evil@127.0.0.1";
 

@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
  * property sources as Spring Boot does for files and environment variables.
  */
 @ExtendWith(OutputCaptureExtension.class)
-class ConfigurationMistakesTests {
+class ConfigurationMistakesIT {
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))

@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * "lesser" node is the node whose name sorts first.
  */
 @Timeout(60)
-class CrossingConnectionsTests {
+class CrossingConnectionsIT {
 
 	private static final NodeName GREATER = NodeName.of("m@127.0.0.1");
 

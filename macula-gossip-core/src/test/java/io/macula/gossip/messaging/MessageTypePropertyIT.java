@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that any value sent over a link between two JVM nodes arrives unchanged.
  */
-class MessageTypePropertyTests {
+class MessageTypePropertyIT {
 
 	private static final NodeName B = NodeName.of("b@127.0.0.1");
 

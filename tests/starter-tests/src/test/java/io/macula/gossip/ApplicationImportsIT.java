@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that the public API is limited to a few packages. The sample application and the
  * documented snippets must import only those packages.
  */
-class ApplicationImportsTests {
+class ApplicationImportsIT {
 
 	private static final Set<String> PACKAGES = Set.of("io.macula.gossip", "io.macula.gossip.etf",
 			"io.macula.gossip.service", "io.macula.gossip.event", "io.macula.gossip.cache", "io.macula.gossip.leader",

@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * Tests a cluster event that is given to Spring's own publisher. Local listeners run as
  * in plain Spring, and the other instances get it once, after the commit.
  */
-class SpringPublisherContractTests {
+class SpringPublisherContractIT {
 
 	private final Cluster cluster = Cluster.inMemory();
 

@@ -46,7 +46,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @RequiresBeam
 @Timeout(120)
-class BeamMessageTests {
+class BeamMessageIT {
 
 	private static final NodeName BEAM = NodeName.of("b@127.0.0.1");
 
@@ -185,7 +185,7 @@ class BeamMessageTests {
 			assertThat(big.next()).startsWith("up");
 			this.beam.eval("register(back, spawn(fun() -> receive B -> {here, 'big@127.0.0.1'} ! B end end))");
 			byte[] bytes = new byte[40 * megabyte];
-			new Random(Seed.of(BeamMessageTests.class)).nextBytes(bytes);
+			new Random(Seed.of(BeamMessageIT.class)).nextBytes(bytes);
 			assertThat(big.node().send(BEAM, "back", BinaryTerm.of(bytes))).isTrue();
 			Message back = this.messages.poll(60, TimeUnit.SECONDS);
 			assertThat(back).isNotNull();

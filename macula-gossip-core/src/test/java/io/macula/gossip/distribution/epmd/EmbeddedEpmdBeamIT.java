@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @RequiresBeam
 @Timeout(120)
-class EmbeddedEpmdBeamTests {
+class EmbeddedEpmdBeamIT {
 
 	private EmbeddedEpmd epmd;
 

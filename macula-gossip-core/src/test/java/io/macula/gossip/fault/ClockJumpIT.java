@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that a jump of the wall clock changes only the reported timestamps.
  */
 @Timeout(60)
-class ClockJumpTests {
+class ClockJumpIT {
 
 	/**
 	 * Number of announcement intervals to wait after each clock jump. The wait is longer

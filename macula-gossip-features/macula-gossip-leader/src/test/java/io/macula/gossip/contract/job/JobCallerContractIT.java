@@ -53,7 +53,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * must log that.
  */
 @ExtendWith(OutputCaptureExtension.class)
-class JobCallerContractTests {
+class JobCallerContractIT {
 
 	private final Cluster cluster = Cluster.inMemory();
 

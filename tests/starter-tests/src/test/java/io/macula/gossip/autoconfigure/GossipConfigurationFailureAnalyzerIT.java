@@ -36,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
  * Tests the failure report that is printed at start-up when a setting is invalid.
  */
 @ExtendWith(OutputCaptureExtension.class)
-class GossipConfigurationFailureAnalyzerTests {
+class GossipConfigurationFailureAnalyzerIT {
 
 	@ParameterizedTest
 	@MethodSource("wrongValues")

@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * meters do not count skipped calls as runs.
  */
 @ExtendWith(OutputCaptureExtension.class)
-class JobReportContractTests {
+class JobReportContractIT {
 
 	private final Cluster cluster = Cluster.inMemory();
 

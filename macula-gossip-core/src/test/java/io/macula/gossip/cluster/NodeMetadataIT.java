@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * metadata. The event must be published even if a metadata supplier blocks or throws.
  */
 @Timeout(60)
-class NodeMetadataTests {
+class NodeMetadataIT {
 
 	private static final NodeName A = NodeName.of("a@127.0.0.1");
 

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @RequiresBeam
 @Timeout(120)
-class BeamLinkTests {
+class BeamLinkIT {
 
 	private static final String BEAM = "b@127.0.0.1";
 

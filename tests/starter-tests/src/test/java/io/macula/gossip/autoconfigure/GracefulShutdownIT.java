@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that an HTTP request in flight can still call another node after shutdown has
  * begun.
  */
-class GracefulShutdownTests {
+class GracefulShutdownIT {
 
 	private static final NodeName PRICES = NodeName.of("prices@127.0.0.1");
 

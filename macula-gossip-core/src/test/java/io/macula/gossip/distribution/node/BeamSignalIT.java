@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @RequiresBeam
 @Timeout(60)
-class BeamSignalTests {
+class BeamSignalIT {
 
 	private static final NodeName BEAM = NodeName.of("b@127.0.0.1");
 

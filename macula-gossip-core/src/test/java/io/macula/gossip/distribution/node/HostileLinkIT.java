@@ -47,9 +47,9 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
  * send malformed frames.
  */
 @Timeout(60)
-class HostileLinkTests {
+class HostileLinkIT {
 
-	private static final int SEED = Seed.of(HostileLinkTests.class);
+	private static final int SEED = Seed.of(HostileLinkIT.class);
 
 	private static final String NAME = "x@127.0.0.1";
 

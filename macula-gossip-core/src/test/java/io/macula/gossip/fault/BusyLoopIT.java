@@ -36,7 +36,7 @@ import static org.mockito.Mockito.verify;
  * periodic task (its tick) runs late. Each test advances the clock and runs the ticks by
  * hand. The announcement interval is 1500 ms.
  */
-class BusyLoopTests {
+class BusyLoopIT {
 
 	private final GossipLoop.Owner owner = mock();
 
@@ -52,7 +52,7 @@ class BusyLoopTests {
 
 	private int millis;
 
-	BusyLoopTests() {
+	BusyLoopIT() {
 		TaskScheduler scheduler = mock();
 		given(scheduler.getClock()).willReturn(Clock.systemUTC());
 		given(scheduler.schedule(any(), any(Instant.class))).willAnswer((invocation) -> {

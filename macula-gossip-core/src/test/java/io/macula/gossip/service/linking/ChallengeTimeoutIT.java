@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for challenges that get no response in time.
  */
 @Timeout(30)
-class ChallengeTimeoutTests extends ChallengesFixture {
+class ChallengeTimeoutIT extends ChallengesFixture {
 
 	/**
 	 * Time until an unanswered challenge times out: four attempts of 100 ms each. The

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * is blocked or its socket fails.
  */
 @Timeout(60)
-class ReceiveOutageTests {
+class ReceiveOutageIT {
 
 	private final TestCluster cluster = new TestCluster();
 

@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * and by {@code explain()}.
  */
 @Timeout(60)
-class DepartureTests {
+class DepartureIT {
 
 	private static final NodeName B = NodeName.of("b@127.0.0.1");
 

@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * stops.
  */
 @Timeout(60)
-class DuplicateNameTests {
+class DuplicateNameIT {
 
 	private static final NodeName NAME = NodeName.of("a@127.0.0.1");
 

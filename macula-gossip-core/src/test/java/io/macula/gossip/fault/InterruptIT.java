@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * their own threads.
  */
 @Timeout(60)
-class InterruptTests {
+class InterruptIT {
 
 	private final TestCluster cluster = new TestCluster();
 

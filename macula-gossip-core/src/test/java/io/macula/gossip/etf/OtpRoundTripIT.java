@@ -23,11 +23,11 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @RequiresBeam
 @Timeout(value = 120, unit = TimeUnit.SECONDS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class OtpRoundTripTests {
+class OtpRoundTripIT {
 
 	private static final int TERMS = 5_000;
 
-	private static final int SEED = Seed.of(OtpRoundTripTests.class);
+	private static final int SEED = Seed.of(OtpRoundTripIT.class);
 
 	private static ErlangPeer erlang;
 

@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
  * Tests that applications with different Jackson property naming strategies can read each
  * other's JSON. Covers Jackson 2 and 3.
  */
-class NamingStrategyTests {
+class NamingStrategyIT {
 
 	static Stream<GossipMessageConverter> converters() throws IllegalAccessException {
 		List<GossipMessageConverter> converters = new ArrayList<>();

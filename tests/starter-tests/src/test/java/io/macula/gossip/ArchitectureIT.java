@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests the dependencies between packages. The rules cover the core, the
  * auto-configuration and the features.
  */
-class ArchitectureTests {
+class ArchitectureIT {
 
 	private static final String ROOT = "io.macula.gossip";
 
@@ -58,7 +58,7 @@ class ArchitectureTests {
 		.importPackages(ROOT);
 
 	private static final DescribedPredicate<JavaClass> PLAIN_VALUE = DescribedPredicate
-		.describe("a value of the root package that depends only on the JDK", ArchitectureTests::isPlainValue);
+		.describe("a value of the root package that depends only on the JDK", ArchitectureIT::isPlainValue);
 
 	@Test
 	void announcementAndMembershipPackagesShouldDependOnlyOnJdkAndValueTypes() {
