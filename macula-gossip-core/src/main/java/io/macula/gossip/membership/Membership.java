@@ -231,7 +231,6 @@ public final class Membership {
 		if (entry != null) {
 			this.rule.linkDown(entry, reason, cause, now);
 			entryChanged(entry, now);
-			this.table.update(entry);
 		}
 	}
 
