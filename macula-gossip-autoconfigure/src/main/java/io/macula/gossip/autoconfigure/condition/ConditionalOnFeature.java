@@ -19,19 +19,16 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @Conditional(ConditionalOnFeature.OnFeature.class)
 public @interface ConditionalOnFeature {
 
-	/**
-	 * The switch's setting.
-	 */
-	String value();
+	Class<? extends FeatureSwitch.Source> of();
+
+	String setting();
 
 	@Internal
 	class OnFeature extends SpringBootCondition {
 
 		@Override
 		public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-			FeatureSwitch feature = FeatureSwitch.named(
-					metadata.getAnnotations().get(ConditionalOnFeature.class).getString("value"),
-					context.getClassLoader());
+			FeatureSwitch feature = FeatureSwitch.namedBy(metadata.getAnnotations().get(ConditionalOnFeature.class));
 			boolean on = feature.isOn(context.getEnvironment());
 			return new ConditionOutcome(on, feature.setting() + " turns this feature " + (on ? "on" : "off"));
 		}

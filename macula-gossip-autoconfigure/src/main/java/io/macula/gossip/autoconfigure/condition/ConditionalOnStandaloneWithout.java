@@ -23,19 +23,17 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @Conditional(ConditionalOnStandaloneWithout.OnStandaloneWithout.class)
 public @interface ConditionalOnStandaloneWithout {
 
-	/**
-	 * The switch's setting.
-	 */
-	String value();
+	Class<? extends FeatureSwitch.Source> of();
+
+	String setting();
 
 	@Internal
 	class OnStandaloneWithout extends SpringBootCondition {
 
 		@Override
 		public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-			FeatureSwitch feature = FeatureSwitch.named(
-					metadata.getAnnotations().get(ConditionalOnStandaloneWithout.class).getString("value"),
-					context.getClassLoader());
+			FeatureSwitch feature = FeatureSwitch
+				.namedBy(metadata.getAnnotations().get(ConditionalOnStandaloneWithout.class));
 			boolean standalone = FeatureSwitch.flag(TestEnvironment.binder(context.getEnvironment()),
 					Standalone.PROPERTY, false);
 			boolean on = feature.isOn(context.getEnvironment());

@@ -8,8 +8,10 @@ import io.macula.gossip.Internal;
 import io.macula.gossip.autoconfigure.binding.TestEnvironment;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.BeanUtils;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 import org.springframework.util.StringUtils;
@@ -64,12 +66,17 @@ public record FeatureSwitch(String setting, BiPredicate<Binder, String> rule, bo
 			.flatMap((source) -> source.switches().stream());
 	}
 
-	static FeatureSwitch named(String setting, @Nullable ClassLoader loader) {
-		return all(loader).filter((each) -> each.setting.equals(setting))
+	/**
+	 * Return the switch of a condition. It needs no {@code spring.factories}, of which a
+	 * merged jar may have lost entries.
+	 */
+	static FeatureSwitch namedBy(MergedAnnotation<?> condition) {
+		return BeanUtils.instantiateClass(condition.getClass("of"), Source.class)
+			.switches()
+			.stream()
+			.filter((each) -> each.setting.equals(condition.getString("setting")))
 			.findFirst()
-			.orElseThrow(() -> new IllegalStateException(
-					"No module declares %s. If the application is one shaded jar, merge its META-INF/spring.factories files."
-						.formatted(setting)));
+			.orElseThrow();
 	}
 
 	public boolean isOn(Environment environment) {
@@ -89,7 +96,8 @@ public record FeatureSwitch(String setting, BiPredicate<Binder, String> rule, bo
 	}
 
 	/**
-	 * Declares a module's switches. Listed in {@code META-INF/spring.factories}.
+	 * Declares a module's switches. AOT processing finds it in
+	 * {@code META-INF/spring.factories}.
 	 */
 	public interface Source {
 

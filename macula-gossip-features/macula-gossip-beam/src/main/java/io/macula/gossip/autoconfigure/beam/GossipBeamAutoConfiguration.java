@@ -57,7 +57,7 @@ public final class GossipBeamAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnFeature(BeamSwitches.PHOENIX)
+	@ConditionalOnFeature(of = BeamSwitches.class, setting = BeamSwitches.PHOENIX)
 	@ConditionalOnSingleCandidate(GossipClusterService.class)
 	@ConditionalOnMissingBean(value = PhoenixPubSub.class, ignored = StandalonePubSub.class)
 	GossipPhoenixPubSub gossipPhoenixPubSub(GossipClusterService cluster, GossipProperties properties,
@@ -70,7 +70,7 @@ public final class GossipBeamAutoConfiguration {
 
 	@Bean
 	@Fallback
-	@ConditionalOnStandaloneWithout(BeamSwitches.PHOENIX)
+	@ConditionalOnStandaloneWithout(of = BeamSwitches.class, setting = BeamSwitches.PHOENIX)
 	@ConditionalOnMissingBean(PhoenixPubSub.class)
 	StandalonePubSub gossipStandalonePubSub() {
 		return new StandalonePubSub();
@@ -83,7 +83,7 @@ public final class GossipBeamAutoConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
 	@NotScanned
-	@ConditionalOnFeature(BeamSwitches.PHOENIX)
+	@ConditionalOnFeature(of = BeamSwitches.class, setting = BeamSwitches.PHOENIX)
 	@ConditionalOnClass(MeterBinder.class)
 	static class MetricsConfiguration {
 

@@ -69,7 +69,7 @@ import org.springframework.util.ReflectionUtils;
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @NotScanned
-@ConditionalOnFeature(CacheSwitches.CACHES)
+@ConditionalOnFeature(of = CacheSwitches.class, setting = CacheSwitches.CACHES)
 @ConditionalOnSingleCandidate(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
 @ImportRuntimeHints(GossipCacheAutoConfiguration.Hints.class)
@@ -152,7 +152,7 @@ public final class GossipCacheAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnFeature(CacheSwitches.DIRECT_EVICTIONS)
+	@ConditionalOnFeature(of = CacheSwitches.class, setting = CacheSwitches.DIRECT_EVICTIONS)
 	@ConditionalOnBean(BroadcastCaches.class)
 	static DirectEvictionPostProcessor gossipDirectEvictionPostProcessor(Environment environment,
 			ConfigurableListableBeanFactory beans) {

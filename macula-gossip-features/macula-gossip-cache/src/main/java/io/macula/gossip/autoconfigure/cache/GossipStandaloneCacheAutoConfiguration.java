@@ -21,7 +21,7 @@ import org.springframework.context.annotation.Fallback;
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @NotScanned
-@ConditionalOnStandaloneWithout(CacheSwitches.CACHES)
+@ConditionalOnStandaloneWithout(of = CacheSwitches.class, setting = CacheSwitches.CACHES)
 @ConditionalOnBean(GossipClusterService.class)
 public final class GossipStandaloneCacheAutoConfiguration {
 

@@ -62,7 +62,7 @@ import org.springframework.util.StringUtils;
 @NotScanned
 @ConditionalOnClass(DiscoveryClient.class)
 @ConditionalOnDiscoveryEnabled
-@ConditionalOnFeature(DiscoverySwitches.DISCOVERY)
+@ConditionalOnFeature(of = DiscoverySwitches.class, setting = DiscoverySwitches.DISCOVERY)
 @ConditionalOnSingleCandidate(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
 @ImportRuntimeHints(GossipDiscoveryAutoConfiguration.Hints.class)

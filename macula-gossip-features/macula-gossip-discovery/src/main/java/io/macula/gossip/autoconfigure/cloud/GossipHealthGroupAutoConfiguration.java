@@ -28,7 +28,7 @@ import org.springframework.context.annotation.Configuration;
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @NotScanned
 @ConditionalOnBean(Rotation.class)
-@ConditionalOnFeature(DiscoverySwitches.HEALTH_GROUP)
+@ConditionalOnFeature(of = DiscoverySwitches.class, setting = DiscoverySwitches.HEALTH_GROUP)
 public final class GossipHealthGroupAutoConfiguration {
 
 	@Bean

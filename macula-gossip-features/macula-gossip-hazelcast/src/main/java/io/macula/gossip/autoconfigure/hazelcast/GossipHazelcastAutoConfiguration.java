@@ -48,7 +48,7 @@ import org.springframework.core.io.ResourceLoader;
 		beforeName = { "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration",
 				"org.springframework.boot.hazelcast.autoconfigure.health.HazelcastHealthContributorAutoConfiguration" })
 @NotScanned
-@ConditionalOnFeature(HazelcastSwitches.HAZELCAST)
+@ConditionalOnFeature(of = HazelcastSwitches.class, setting = HazelcastSwitches.HAZELCAST)
 @ConditionalOnSingleCandidate(GossipClusterService.class)
 @EnableConfigurationProperties(GossipProperties.class)
 public final class GossipHazelcastAutoConfiguration {

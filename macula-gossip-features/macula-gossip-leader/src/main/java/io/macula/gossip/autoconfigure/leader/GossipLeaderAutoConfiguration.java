@@ -58,7 +58,7 @@ public final class GossipLeaderAutoConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
 	@NotScanned
-	@ConditionalOnFeature(LeaderSwitches.LEADER)
+	@ConditionalOnFeature(of = LeaderSwitches.class, setting = LeaderSwitches.LEADER)
 	@ConditionalOnSingleCandidate(GossipClusterService.class)
 	@EnableConfigurationProperties(GossipProperties.class)
 	@ImportRuntimeHints(TaskAdapters.Hints.class)
@@ -141,7 +141,7 @@ public final class GossipLeaderAutoConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
 	@NotScanned
-	@ConditionalOnFeature(LeaderSwitches.LEADER)
+	@ConditionalOnFeature(of = LeaderSwitches.class, setting = LeaderSwitches.LEADER)
 	@ConditionalOnClass(OnGrantedEvent.class)
 	@ConditionalOnBean(GossipProperties.class)
 	static class IntegrationConfiguration {

@@ -194,12 +194,15 @@ class TaskRunContractIT {
 		this.second.awaitTasks(CALLS_OF_TENANTS.size());
 		this.second.jobs.close();
 		this.second.publish(ReadinessState.ACCEPTING_TRAFFIC);
-		// Each task has its next run in the queue, and its late run unless that has begun.
+		// Each task has its next run in the queue, and its late run unless that has
+		// begun.
 		// An asynchronous one does not hold the thread, so several can have begun.
 		Collection<Runnable> queue = this.second.context.getBean(ThreadPoolTaskScheduler.class)
 			.getScheduledThreadPoolExecutor()
 			.getQueue();
-		Awaitility.await().until(() -> this.second.jobs.isReached() && queue.size() + this.second.runs.size() == 2 * CALLS_OF_TENANTS.size());
+		Awaitility.await()
+			.until(() -> this.second.jobs.isReached()
+					&& queue.size() + this.second.runs.size() == 2 * CALLS_OF_TENANTS.size());
 		stopDuringARun(this.second);
 		assertRunOnce(CALLS_OF_TENANTS, output, this.second);
 	}
