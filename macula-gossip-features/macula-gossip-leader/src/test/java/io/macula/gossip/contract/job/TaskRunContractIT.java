@@ -195,14 +195,13 @@ class TaskRunContractIT {
 		this.second.jobs.close();
 		this.second.publish(ReadinessState.ACCEPTING_TRAFFIC);
 		// Each task has its next run in the queue, and its late run unless that has
-		// begun.
-		// An asynchronous one does not hold the thread, so several can have begun.
+		// begun. One that is just beginning can be queued again, and then does nothing.
 		Collection<Runnable> queue = this.second.context.getBean(ThreadPoolTaskScheduler.class)
 			.getScheduledThreadPoolExecutor()
 			.getQueue();
 		Awaitility.await()
 			.until(() -> this.second.jobs.isReached()
-					&& queue.size() + this.second.runs.size() == 2 * CALLS_OF_TENANTS.size());
+					&& queue.size() + this.second.runs.size() >= 2 * CALLS_OF_TENANTS.size());
 		stopDuringARun(this.second);
 		assertRunOnce(CALLS_OF_TENANTS, output, this.second);
 	}
