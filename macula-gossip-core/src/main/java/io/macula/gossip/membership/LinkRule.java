@@ -3,6 +3,7 @@ package io.macula.gossip.membership;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -41,6 +42,12 @@ final class LinkRule implements ConnectionRule {
 	 * The number of UDP probes sent to a suspected node per interval.
 	 */
 	private static final int UDP_PROBES_PER_INTERVAL = 8;
+
+	/**
+	 * How many suspected nodes get that many. More share them, because an overload makes
+	 * many nodes late at once, and the probes would prolong it.
+	 */
+	private static final int FULLY_PROBED_NODES = 4;
 
 	/**
 	 * Reconnect times are rounded up to this step, so that one tick handles many nodes.
@@ -97,8 +104,11 @@ final class LinkRule implements ConnectionRule {
 
 	private final LongSupplier readDelay;
 
+	private final IntSupplier suspects;
+
 	LinkRule(Transitions transitions, RandomGenerator random, Duration interval, FailureDetection limits,
-			LongSupplier readDelay) {
+			LongSupplier readDelay, IntSupplier suspects) {
+		this.suspects = suspects;
 		this.readDelay = readDelay;
 		this.transitions = transitions;
 		this.random = random;
@@ -325,7 +335,7 @@ final class LinkRule implements ConnectionRule {
 			this.transitions.down(entry, NodeDownReason.UNRESPONSIVE, cause);
 			this.transitions.close(entry, cause);
 		}
-		else if (now - entry.probedAt >= this.interval / UDP_PROBES_PER_INTERVAL) {
+		else if (now - entry.probedAt >= datagramGap()) {
 			probeByDatagram(entry, now);
 		}
 	}
@@ -342,6 +352,11 @@ final class LinkRule implements ConnectionRule {
 			.earlier(this.transitions.arrivedAt() + METADATA_TIMEOUT, entry.metadataDeadline + METADATA_GRACE));
 	}
 
+	private long datagramGap() {
+		return this.interval / UDP_PROBES_PER_INTERVAL * Math.max(FULLY_PROBED_NODES, this.suspects.getAsInt())
+				/ FULLY_PROBED_NODES;
+	}
+
 	private void probeByDatagram(MemberEntry entry, long now) {
 		entry.probedAt = now;
 		this.transitions.probe(entry, true);
@@ -353,8 +368,7 @@ final class LinkRule implements ConnectionRule {
 			long silent = entry.lastAliveAt + (entry.isProbed() ? suspectAfter() : this.probeAfter);
 			return (entry.upEventPending) ? MonotonicTime.earlier(silent, metadataDeadline(entry)) : silent;
 		}
-		return MonotonicTime.earlier(entry.probedAt + this.interval / UDP_PROBES_PER_INTERVAL,
-				MonotonicTime.later(entry.downAt, detectFrom));
+		return MonotonicTime.earlier(entry.probedAt + datagramGap(), MonotonicTime.later(entry.downAt, detectFrom));
 	}
 
 	/**

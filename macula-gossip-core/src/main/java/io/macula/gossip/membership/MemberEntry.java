@@ -32,6 +32,11 @@ final class MemberEntry {
 	private volatile long lastHeardAt;
 
 	/**
+	 * When an announcement last arrived late, or when the entry was created.
+	 */
+	volatile long lateAt;
+
+	/**
 	 * The state visible to other threads, except for the time of the last announcement,
 	 * which changes too often to copy the record each time.
 	 */
@@ -198,6 +203,7 @@ final class MemberEntry {
 		this.discoveredFrom = address;
 		this.source = source;
 		recordAnnouncement(now);
+		this.lateAt = now;
 		this.addressConfirmedAt = now;
 		this.current = new Member(name, NodeState.DISCOVERED, address, 0, now, null, now, null, PublishedMetadata.NONE);
 		this.lastAliveAt = now;

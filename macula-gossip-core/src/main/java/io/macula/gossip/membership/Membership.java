@@ -10,6 +10,7 @@ import java.util.random.RandomGenerator;
 import io.macula.gossip.ConnectionMode;
 import io.macula.gossip.NodeDownReason;
 import io.macula.gossip.NodeName;
+import io.macula.gossip.NodeState;
 
 /**
  * The state machine that tracks the nodes of the cluster. It is deterministic: the same
@@ -55,6 +56,9 @@ public final class Membership {
 
 	private long nextDeadline;
 
+	/** How many nodes were suspected after the last tick. */
+	private int suspects;
+
 	/**
 	 * Create an empty table.
 	 * @param settings the settings
@@ -71,7 +75,7 @@ public final class Membership {
 		this.localHealth = new LocalHealth(this.interval, settings.mode() == ConnectionMode.HEARTBEAT, now);
 		this.rule = switch (settings.mode()) {
 			case DISTRIBUTION -> new LinkRule(this.transitions, random, settings.interval(), settings.limits(),
-					() -> settings.readDelayNanos(view().size()));
+					() -> settings.readDelayNanos(view().size()), () -> this.suspects);
 			case HEARTBEAT -> new HeartbeatRule(this.transitions, this.localHealth, settings);
 		};
 		this.suspectAfter = settings.limits().suspectAfter().toNanos();
@@ -101,6 +105,9 @@ public final class Membership {
 		}
 		else if (!entry.isUp()) {
 			newcomer = now - entry.lastHeardAt() >= this.suspectAfter;
+		}
+		if (now - entry.lastHeardAt() > this.settings.onTimeNanos()) {
+			entry.lateAt = now;
 		}
 		entry.recordAnnouncement(now);
 		if (!entry.isUp() || (linkPort != 0 && entry.isAt(source.getAddress()))) {
@@ -338,6 +345,7 @@ public final class Membership {
 		long detectFrom = this.localHealth.detectFrom();
 		List<MemberEntry> changed = new ArrayList<>(0);
 		long next = now + this.suspectAfter;
+		int suspects = 0;
 		for (MemberEntry entry : this.table) {
 			if (entry.isExpired(now, this.forgetAfter)) {
 				this.table.remove(entry);
@@ -345,6 +353,7 @@ public final class Membership {
 			}
 			if (entry.isUp()) {
 				this.rule.checkLiveness(entry, now, now - detectFrom >= 0);
+				suspects += (entry.state() == NodeState.SUSPECTED) ? 1 : 0;
 			}
 			next = MonotonicTime.earlier(next,
 					entry.isUp() ? this.rule.deadline(entry, detectFrom) : this.rule.reconnectIfDue(entry, now));
@@ -352,6 +361,7 @@ public final class Membership {
 				changed.add(entry);
 			}
 		}
+		this.suspects = suspects;
 		this.table.updateAll(changed);
 		this.recentLeaves.prune(now);
 		long scanDelay = Math.min(view().size() / 100 * SCAN_DELAY_NANOS_PER_HUNDRED,

@@ -38,6 +38,14 @@ public record MembershipSettings(ConnectionMode mode, Duration interval, Failure
 	}
 
 	/**
+	 * Return the longest time between two announcements that are on time.
+	 * @return the time in nanoseconds
+	 */
+	public long onTimeNanos() {
+		return this.interval.toNanos() * 6 / 5;
+	}
+
+	/**
 	 * Return how long announcements may wait to be read. That is zero unless a read would
 	 * find several, and the timeouts leave room for it.
 	 * @param nodes the number of known nodes

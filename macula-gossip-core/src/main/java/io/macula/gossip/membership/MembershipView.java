@@ -46,6 +46,17 @@ public final class MembershipView {
 	}
 
 	/**
+	 * Return whether an announcement of a node has come late.
+	 * @param node name of the node
+	 * @param since the time from which to look
+	 * @return {@code false} also if it is not in the table
+	 */
+	public boolean hasAnnouncedLate(NodeName node, long since) {
+		MemberEntry entry = this.entries.get(node);
+		return entry != null && entry.lateAt - since > 0;
+	}
+
+	/**
 	 * Return the TCP port in a node's announcements.
 	 * @param node name of the node
 	 * @return the port, or 0 if they have none

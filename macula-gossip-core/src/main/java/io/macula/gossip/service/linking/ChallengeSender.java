@@ -3,6 +3,7 @@ package io.macula.gossip.service.linking;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 import io.macula.gossip.multicast.AnnouncementChannel;
@@ -30,6 +31,15 @@ final class ChallengeSender {
 
 	private static final int FALLBACK_PER_SECOND = 64;
 
+	/**
+	 * Limit for the challenges that the whole cluster multicasts for lost links. Every
+	 * node reads each of them, and an overload loses many links at once. A node may
+	 * always send one.
+	 */
+	static final int GROUP_REDIALS_PER_SECOND = 64;
+
+	private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+
 	private final AnnouncementChannel channel;
 
 	private final int port;
@@ -42,6 +52,12 @@ final class ChallengeSender {
 
 	private final HostRateLimiter groupLimiter;
 
+	private int members;
+
+	private int groupRedials;
+
+	private long groupRedialsSince;
+
 	/**
 	 * Create a sender.
 	 * @param channel the channel that sends the challenges
@@ -53,9 +69,14 @@ final class ChallengeSender {
 		this.port = port;
 		this.clock = clock;
 		long now = clock.getAsLong();
+		this.groupRedialsSince = now;
 		this.directLimiter = new HostRateLimiter(DIRECT_PER_SECOND_AND_HOST, DIRECT_PER_SECOND, now);
 		this.portLimiter = new HostRateLimiter(FALLBACK_PER_SECOND_AND_HOST, FALLBACK_PER_SECOND, now);
 		this.groupLimiter = new HostRateLimiter(FALLBACK_PER_SECOND_AND_HOST, FALLBACK_PER_SECOND, now);
+	}
+
+	synchronized void setMembers(int members) {
+		this.members = members;
 	}
 
 	/**
@@ -66,9 +87,10 @@ final class ChallengeSender {
 	 * unknown
 	 * @param retry whether this is a retry
 	 * @param alsoMulticast whether to send it to the multicast group as well
+	 * @param redial whether the node has been linked with this one
 	 */
 	void send(byte[] challenge, InetAddress host, @Nullable InetSocketAddress socket, boolean retry,
-			boolean alsoMulticast) {
+			boolean alsoMulticast, boolean redial) {
 		long now = this.clock.getAsLong();
 		boolean sent = socket != null && this.directLimiter.tryAcquire(host, now) && send(socket, challenge);
 		if (sent && !retry) {
@@ -77,9 +99,17 @@ final class ChallengeSender {
 		if (this.portLimiter.tryAcquire(host, now)) {
 			send(new InetSocketAddress(host, this.port), challenge);
 		}
-		if ((!sent || alsoMulticast) && this.groupLimiter.tryAcquire(host, now)) {
+		if ((!sent || alsoMulticast) && (!redial || mayRedialByGroup(now)) && this.groupLimiter.tryAcquire(host, now)) {
 			this.channel.sendToGroup(challenge);
 		}
+	}
+
+	private synchronized boolean mayRedialByGroup(long now) {
+		if (now - this.groupRedialsSince >= SECOND_NANOS) {
+			this.groupRedialsSince = now;
+			this.groupRedials = 0;
+		}
+		return ++this.groupRedials <= Math.max(1, GROUP_REDIALS_PER_SECOND / (this.members + 1));
 	}
 
 	/**

@@ -213,14 +213,18 @@ final class DialRule {
 		}
 
 		@Override
+		public boolean isRedial() {
+			return wasLinked(this.member.name(), this.host);
+		}
+
+		@Override
 		public void timedOut() {
 			String wrongHostProblem = this.wrongHostProblem;
 			if (wrongHostProblem != null) {
 				this.refused.accept(ConnectRefusal.WRONG_HOST, wrongHostProblem);
 				return;
 			}
-			this.refused.accept(ConnectRefusal.UNPROVEN,
-					DialRule.this.unanswered.explain(this.member, wasLinked(this.member.name(), this.host)));
+			this.refused.accept(ConnectRefusal.UNPROVEN, DialRule.this.unanswered.explain(this.member, isRedial()));
 		}
 
 	}

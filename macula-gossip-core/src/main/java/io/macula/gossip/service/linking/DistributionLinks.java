@@ -250,7 +250,10 @@ public final class DistributionLinks implements Links {
 		if (this.peerExchange != null) {
 			this.peerExchange.review(members, now);
 		}
-		this.stalls.review(members, now);
+		this.stalls.review(members, view, now);
+		if (this.challenges != null) {
+			this.challenges.setMembers(members.size());
+		}
 		this.unlinkable.review(members.stream()
 			.filter((member) -> member.state() == NodeState.DISCOVERED && !hasOwnWarning(member.name(), view))
 			.toList(), now);

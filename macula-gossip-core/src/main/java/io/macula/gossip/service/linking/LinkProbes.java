@@ -10,11 +10,14 @@ import java.util.Set;
 import io.macula.gossip.NodeName;
 import io.macula.gossip.distribution.LinkLayer;
 import io.macula.gossip.membership.Member;
+import io.macula.gossip.membership.MembershipSettings;
+import io.macula.gossip.membership.MembershipView;
 
 /**
  * Probes the quiet links to JVM nodes. An announcement shows that a node lives, and not
  * that its link works. A probe fails only if the node has announced itself well after it,
- * so a pause is left to the failure detection. Not thread-safe.
+ * so a pause is left to the failure detection. It starts again after a late announcement,
+ * because an overload of either node delays the answer too. Not thread-safe.
  */
 final class LinkProbes {
 
@@ -27,29 +30,36 @@ final class LinkProbes {
 	 */
 	private static final long STAGE_NANOS = Duration.ofSeconds(1).toNanos();
 
+	/** After this silence, a late announcement is no longer an excuse. */
+	private static final Duration MAX_OVERLOAD = Duration.ofSeconds(30);
+
 	private final LinkLayer node;
+
+	private final long onTimeNanos;
 
 	private final long answerNanos;
 
 	private final Map<NodeName, Probe> probes = new HashMap<>();
 
-	LinkProbes(LinkLayer node, Duration probeTimeout) {
+	LinkProbes(LinkLayer node, MembershipSettings settings) {
+		this.onTimeNanos = settings.onTimeNanos();
 		this.node = node;
-		this.answerNanos = Collections.max(List.of(MIN_ANSWER_TIME, probeTimeout)).toNanos();
+		this.answerNanos = Collections.max(List.of(MIN_ANSWER_TIME, settings.limits().probeTimeout())).toNanos();
 	}
 
 	/**
 	 * Probe a member's link if it is quiet.
 	 * @param silence the time since the link's last byte
 	 */
-	Stage review(Member member, Duration silence, long now) {
+	Stage review(Member member, MembershipView view, Duration silence, long now) {
 		NodeName name = member.name();
 		if (silence.compareTo(PROBE_AFTER) < 0 || !this.node.tick(name)) {
 			this.probes.remove(name);
 			return Stage.WORKING;
 		}
 		Probe probe = this.probes.get(name);
-		if (probe == null || silence.compareTo(probe.silence()) < 0) {
+		if (probe == null || silence.compareTo(probe.silence()) < 0
+				|| (silence.compareTo(MAX_OVERLOAD) < 0 && isLate(member, view, probe, now))) {
 			probe = new Probe(Stage.WORKING, now, silence);
 		}
 		else if (probe.stage() == Stage.WORKING) {
@@ -61,6 +71,10 @@ final class LinkProbes {
 		}
 		this.probes.put(name, probe);
 		return probe.stage();
+	}
+
+	private boolean isLate(Member member, MembershipView view, Probe probe, long now) {
+		return now - member.lastHeardAt() > this.onTimeNanos || view.hasAnnouncedLate(member.name(), probe.since());
 	}
 
 	void retain(Set<NodeName> members) {

@@ -126,6 +126,13 @@ final class PendingChallenges {
 	}
 
 	/**
+	 * Say how many nodes receive a challenge that goes to the group.
+	 */
+	void setMembers(int members) {
+		this.sender.setMembers(members);
+	}
+
+	/**
 	 * Challenge a node. Returns immediately.
 	 * @param node the node
 	 * @param address the address that its announcement came from
@@ -257,7 +264,7 @@ final class PendingChallenges {
 		byte[] datagram = this.format.challenge(challenge.node, challenge.nonce, number % this.format.keys());
 		// The last attempt with each key uses every route
 		this.sender.send(datagram, challenge.address, challenge.socket, number > 0,
-				number >= this.attempts - this.format.keys());
+				number >= this.attempts - this.format.keys(), challenge.callback.isRedial());
 		Runnable overdue = () -> overdue(challenge, number + 1);
 		try {
 			this.timer.schedule(() -> runOrGiveUp(challenge, overdue), this.attemptTimeout.toMillis(),
@@ -329,6 +336,13 @@ final class PendingChallenges {
 		 * still arrive.
 		 */
 		default void timedOut() {
+		}
+
+		/**
+		 * Return whether the node has been linked with this one.
+		 */
+		default boolean isRedial() {
+			return false;
 		}
 
 	}

@@ -15,6 +15,7 @@ import io.macula.gossip.distribution.NodeLink;
 import io.macula.gossip.distribution.frame.ReservedNames;
 import io.macula.gossip.etf.AtomTerm;
 import io.macula.gossip.membership.Member;
+import io.macula.gossip.membership.MembershipView;
 import io.macula.gossip.service.config.GossipSettings;
 import io.macula.gossip.service.diagnostics.RateLimitedLog;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,7 @@ final class StalledLinks {
 		this.settings = settings;
 		this.node = node;
 		this.warnings = warnings;
-		this.probes = new LinkProbes(node, settings.membership().limits().probeTimeout());
+		this.probes = new LinkProbes(node, settings.membership());
 		node.register(ReservedNames.STALLED, (message) -> {
 			if (AtomTerm.TRUE.equals(message.body())) {
 				stalled(message.node(),
@@ -83,14 +84,14 @@ final class StalledLinks {
 				: new Stall(stall.description(), stall.inbound(), stall.beforeUp(), now));
 	}
 
-	synchronized void review(Collection<Member> members, long now) {
+	synchronized void review(Collection<Member> members, MembershipView view, long now) {
 		Set<NodeName> silent = new HashSet<>();
 		for (Member member : members) {
 			NodeName name = member.name();
 			Stall stall = this.stalls.get(name);
 			boolean up = member.state() != NodeState.DISCOVERED;
 			Duration silence = this.node.silence(name);
-			LinkProbes.Stage stage = (up && isJvm(name)) ? this.probes.review(member, silence, now)
+			LinkProbes.Stage stage = (up && isJvm(name)) ? this.probes.review(member, view, silence, now)
 					: LinkProbes.Stage.WORKING;
 			if (stage == LinkProbes.Stage.FAILED) {
 				this.node.disconnect(name, "its link delivered nothing for %d s, although its announcements arrive"

@@ -20,11 +20,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.ArgumentMatchers.argThat;
+import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
-import static org.mockito.Mockito.verifyNoInteractions;
 
 /**
  * Tests that {@link PendingChallenges} retries challenges only as fast as the receiving
@@ -81,7 +82,7 @@ class RepeatedChallengesTests {
 			advance(ATTEMPT_TIMEOUT);
 		}
 		assertThat(this.sentChallenges).hasSize(39);
-		verifyNoInteractions(this.callback);
+		verify(this.callback, never()).timedOut();
 	}
 
 	@Test
@@ -143,6 +144,19 @@ class RepeatedChallengesTests {
 			this.challenges.retrySome();
 		}
 		verify(this.channel, times(6)).sendToGroup(any());
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, 3, 10", "true, 99, 1", "false, 99, 10" })
+	void largeClusterShouldMulticastFewChallengesForLostLinks(boolean redial, int members, int multicasts) {
+		given(this.callback.isRedial()).willReturn(redial);
+		this.challenges.setMembers(members);
+		challengeNodes(10);
+		for (int attempt = 0; attempt < 3; attempt++) {
+			advance(ATTEMPT_TIMEOUT);
+			roundsWhileWoken();
+		}
+		verify(this.channel, times(multicasts)).sendToGroup(any());
 	}
 
 	@ParameterizedTest

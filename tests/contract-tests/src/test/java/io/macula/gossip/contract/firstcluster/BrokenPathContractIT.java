@@ -40,6 +40,17 @@ class BrokenPathContractIT extends AbstractHostsContract {
 			hosts.second().signal("CONT");
 			assertLinked(hosts.second(), Duration.ofSeconds(5));
 			assertThat(hosts.log()).doesNotContain("stalled", "is down");
+		}), row("an overload delays both the announcements and the link's data", (hosts) -> {
+			hosts.startBoth().awaitLink().network("no-tcp");
+			for (int stall = 0; stall < 4; stall++) {
+				hosts.second().signal("STOP");
+				assertLinked(hosts.first(), Duration.ofSeconds(2));
+				hosts.second().signal("CONT");
+				assertLinked(hosts.second(), Duration.ZERO);
+			}
+			hosts.network("heal");
+			assertLinked(hosts.first(), Duration.ofSeconds(10));
+			assertThat(hosts.log()).doesNotContain("is down");
 		}), row("an idle link that works stays", (hosts) -> {
 			assertLinked(hosts.startBoth().awaitLink().first(), Duration.ofSeconds(20));
 			assertThat(hosts.log()).doesNotContain("stalled", "is down");
