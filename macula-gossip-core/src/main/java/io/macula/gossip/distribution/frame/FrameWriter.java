@@ -19,6 +19,8 @@ public final class FrameWriter {
 
 	private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+	private static final int FEW_BYTES = 1024;
+
 	private final OutgoingFrames frames;
 
 	private final FrameOutput output;
@@ -30,6 +32,8 @@ public final class FrameWriter {
 	private final AtomicBoolean claimed = new AtomicBoolean();
 
 	private long sequence;
+
+	private volatile long bytesSinceTick;
 
 	/**
 	 * Whether every frame taken from the queue has been flushed.
@@ -112,10 +116,12 @@ public final class FrameWriter {
 
 	private void writeWhole(byte[] frame) throws IOException {
 		this.output.write(NO_HEADER, frame, 0, frame.length);
+		this.bytesSinceTick = (frame != TICK) ? this.bytesSinceTick + frame.length : 0;
 	}
 
 	private void writeFragments(byte[] frame) throws IOException {
 		this.sequence++;
+		this.bytesSinceTick += frame.length;
 		int id = Fragments.count(frame.length);
 		for (int at = 0; at < frame.length; at += Fragments.BYTES) {
 			byte[] header = Fragments.header(this.sequence, id, at == 0);
@@ -144,9 +150,7 @@ public final class FrameWriter {
 	 * node is alive.
 	 */
 	public void replyToTick() {
-		if (System.nanoTime() - this.lastWritten >= QUIET_NANOS) {
-			this.frames.offerIfEmpty(TICK);
-		}
+		tickAfter(QUIET_NANOS);
 	}
 
 	/**
@@ -157,11 +161,35 @@ public final class FrameWriter {
 	}
 
 	/**
-	 * Queue a tick if nothing has been written for too long.
+	 * Send a tick if nothing has been written for too long.
 	 */
 	public void tickIfDue() {
-		if (System.nanoTime() - this.lastWritten >= this.tickAfter) {
-			this.frames.offerIfEmpty(TICK);
+		tickAfter(this.tickAfter);
+	}
+
+	/**
+	 * On a link that has carried next to nothing since its last tick, the caller writes,
+	 * because waking a writer costs more than the tick. Otherwise the socket's buffer may
+	 * be full, and the tick is queued.
+	 */
+	private void tickAfter(long idleNanos) {
+		if (System.nanoTime() - this.lastWritten < idleNanos) {
+			return;
+		}
+		if (this.bytesSinceTick >= FEW_BYTES || !this.frames.isEmpty() || !this.claimed.compareAndSet(false, true)) {
+			tick();
+			return;
+		}
+		try {
+			writeWhole(TICK);
+			this.output.flush();
+		}
+		catch (IOException ex) {
+			// The reader finds that too, after the messages that have arrived
+		}
+		finally {
+			this.lastWritten = System.nanoTime();
+			release();
 		}
 	}
 

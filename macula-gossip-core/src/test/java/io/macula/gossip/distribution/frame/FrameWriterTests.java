@@ -67,10 +67,33 @@ class FrameWriterTests {
 	}
 
 	@Test
-	void whenQueueIsEmptyShouldSendKeepAlive() throws Exception {
-		new FrameWriter(this.frames, this.packets, 0, true).tickIfDue();
-		write(true);
+	void whenTheLinkIsIdleShouldWriteOneKeepAliveOnTheCallersThread() throws Exception {
+		FrameWriter writer = new FrameWriter(this.frames, this.packets, 0, true);
+		for (int i = 0; i < 1000; i++) {
+			writer.replyToTick();
+		}
 		assertThat(this.packets.frames()).containsExactly(0);
+		assertThat(writer.claim()).isFalse();
+	}
+
+	@Test
+	void whenMuchWasWrittenSinceTheLastKeepAliveShouldQueueTheNext() throws Exception {
+		FrameWriter writer = new FrameWriter(this.frames, this.packets, 0, true);
+		this.frames.offer(filled(10_000));
+		writer.run(() -> true);
+		writer.tickIfDue();
+		writer.tickIfDue();
+		assertThat(this.packets.frames()).containsExactly(10_000);
+		writer.run(() -> true);
+		assertThat(this.packets.frames()).containsExactly(10_000, 0);
+	}
+
+	@Test
+	void whenDataIsQueuedShouldSendNoKeepAlive() throws Exception {
+		this.frames.offer(filled(1));
+		new FrameWriter(this.frames, this.packets, 0, true).replyToTick();
+		write(true);
+		assertThat(this.packets.frames()).containsExactly(1);
 	}
 
 	@Test

@@ -1,6 +1,5 @@
 package io.macula.gossip.distribution.frame;
 
-import java.io.OutputStream;
 import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.Test;
@@ -213,22 +212,6 @@ class OutgoingFramesTests {
 		assertThat(abandoned.result()).as("a blocked offer() returns false when its queue is closed").isFalse();
 		other.close();
 		assertThat(memory.held()).isZero();
-	}
-
-	@Test
-	void shouldQueueAtMostOneKeepAliveReply() throws Exception {
-		OutgoingFrames frames = new OutgoingFrames(2, 200, this.memory.account(), this.control.account());
-		FrameWriter writer = new FrameWriter(frames, OutputStream.nullOutputStream(), LONG_TIMEOUT, false);
-		for (int i = 0; i < 1000; i++) {
-			writer.replyToTick();
-		}
-		assertThat(frames.poll()).isEmpty();
-		assertThat(frames.poll()).isNull();
-		frames.offer(new byte[] { 1 });
-		writer.replyToTick();
-		assertThat(frames.poll()).as("no keep-alive reply is sent if a data frame is already queued")
-			.containsExactly(1);
-		assertThat(frames.poll()).isNull();
 	}
 
 	@Test
