@@ -56,6 +56,11 @@ final class CallQueue {
 	 * Have a peer confirm a version of the claim, or a later one.
 	 */
 	void require(LinkedInstance peer, long version) {
+		peer.awaited = Math.max(peer.awaited, version);
+		send(peer, version);
+	}
+
+	private void send(LinkedInstance peer, long version) {
 		peer.required = Math.max(peer.required, version);
 		if (!peer.isUpToDate()) {
 			this.due.add(peer);
@@ -90,6 +95,14 @@ final class CallQueue {
 		require(peer, 0);
 	}
 
+	boolean hasDueCalls() {
+		return !this.due.isEmpty();
+	}
+
+	boolean hasReports() {
+		return !this.unreported.isEmpty();
+	}
+
 	/**
 	 * Return the peers to call now.
 	 * @param version that of the current claim
@@ -102,7 +115,7 @@ final class CallQueue {
 		}
 		for (Iterator<LinkedInstance> next = this.unreported.iterator(); this.reportsLeft > 0 && next.hasNext();) {
 			this.reportedAt = now;
-			require(next.next(), version);
+			send(next.next(), version);
 			next.remove();
 			this.reportsLeft--;
 		}

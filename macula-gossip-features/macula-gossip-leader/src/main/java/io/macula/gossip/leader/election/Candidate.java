@@ -238,6 +238,14 @@ public final class Candidate {
 		return !this.settled || now - this.steppedAt >= SETTLED_STEP.toNanos();
 	}
 
+	/**
+	 * Return whether a step would change nothing that cannot wait for the next one that
+	 * is due.
+	 */
+	boolean isResting() {
+		return this.settled && this.election != null && this.election.isQuietFollower();
+	}
+
 	private Election elect(View view, boolean active, long now) {
 		Object upSince = view.instances().get(view.self());
 		Election election = this.election;

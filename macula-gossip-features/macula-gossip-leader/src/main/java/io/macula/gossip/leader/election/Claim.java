@@ -66,6 +66,16 @@ record Claim(long version, long ticket, boolean isolated, boolean leading, Vote 
 		return this.vote.concerns(environment);
 	}
 
+	/**
+	 * Return whether a node that follows a linked leader decides the same with an earlier
+	 * claim of this node. Votes and the times of runs do not matter to it.
+	 */
+	boolean isSameToAFollower(@Nullable Claim before) {
+		return before != null && this.ticket == before.ticket && this.isolated == before.isolated
+				&& this.leading == before.leading && this.waiting == before.waiting
+				&& this.vote.eligible() == before.vote.eligible() && this.jobs.differsOnlyInRuns(before.jobs);
+	}
+
 	Term toTerm() {
 		return TupleTerm.of(TAG, IntegerTerm.of(this.version), IntegerTerm.of(this.ticket), Term.of(this.isolated),
 				Term.of(this.leading), this.vote.toTerm(), this.jobs.toTerm(), Term.of(this.waiting));

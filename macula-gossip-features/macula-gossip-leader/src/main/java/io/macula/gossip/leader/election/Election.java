@@ -62,6 +62,9 @@ final class Election {
 	/** Whether a claim since the last step may have cost this node the lead. */
 	private boolean challenged;
 
+	/** Whether a message since the last step may change what a follower decides. */
+	private boolean news;
+
 	private Claim claim;
 
 	/**
@@ -162,6 +165,22 @@ final class Election {
 	}
 
 	/**
+	 * Return whether this node is queued behind a leader, and has nothing to decide or to
+	 * send at once.
+	 */
+	boolean isQuietFollower() {
+		return this.claim.hasTicket() && !this.claim.leading() && ownVote().leading() && !this.news
+				&& !this.calls.hasDueCalls();
+	}
+
+	/**
+	 * Return whether some peers have yet to be told who leads.
+	 */
+	boolean hasReports() {
+		return this.calls.hasReports();
+	}
+
+	/**
 	 * This node has started a job.
 	 */
 	void jobStarted(String job) {
@@ -244,6 +263,7 @@ final class Election {
 		}
 		this.steppedAt = now;
 		this.challenged = false;
+		this.news = false;
 		this.peers.follow(links, this::require);
 	}
 
@@ -495,6 +515,7 @@ final class Election {
 	 * node sent, and carries the peer's own claim.
 	 */
 	void confirmed(Call call, Claim claim) {
+		this.news |= call.peer().confirmed < call.peer().awaited;
 		call.peer().calling = false;
 		call.peer().confirmed = call.claim().version();
 		call.peer().unconfirmedJobs.removeAll(call.claim().jobs().started());
@@ -508,6 +529,7 @@ final class Election {
 	 * calls
 	 */
 	void failed(Call call, boolean absent) {
+		this.news = true;
 		call.peer().calling = false;
 		if (absent && call.peer().received == call.received()) {
 			call.peer().absent = true;
@@ -524,6 +546,7 @@ final class Election {
 	}
 
 	private void record(LinkedInstance peer, Claim claim) {
+		this.news |= !claim.isSameToAFollower(peer.claim);
 		peer.absent = false;
 		peer.received++;
 		this.jobs.received(peer, claim, this.steppedAt);

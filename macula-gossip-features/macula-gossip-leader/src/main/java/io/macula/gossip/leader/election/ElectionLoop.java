@@ -33,6 +33,8 @@ public final class ElectionLoop {
 	 */
 	public static final Duration LOST_LEADER_TIMEOUT = LostLeaders.TIMEOUT;
 
+	private static final Duration TICK = Duration.ofMillis(100);
+
 	private static final Duration FIRST_ELECTION = Duration.ofSeconds(30);
 
 	private static final Duration AFTER_JOINING = Duration.ofSeconds(1);
@@ -261,6 +263,25 @@ public final class ElectionLoop {
 		}
 	}
 
+	/**
+	 * Return the time until the next tick, in nanoseconds. A follower at rest needs only
+	 * enough ticks to tell a pause from the time between them.
+	 */
+	public long tickDelay() {
+		long maxPause = this.settings.maxPause().toNanos();
+		long busy = Math.min(TICK.toNanos(), maxPause / 10);
+		Election election = this.candidate.election();
+		return (needsDecision() || election == null || election.hasReports()) ? busy
+				: Math.max(busy, Math.min(this.settings.minPause().toNanos() / 3, maxPause / 9));
+	}
+
+	/**
+	 * Return whether a decision should soon follow the messages so far.
+	 */
+	public boolean needsDecision() {
+		return !this.candidate.isResting();
+	}
+
 	public void tick() {
 		if (!keepAwake() || this.candidate.isStepDue(now())) {
 			decide();
@@ -349,11 +370,11 @@ public final class ElectionLoop {
 		else {
 			call.election().failed(call.content(), absent);
 		}
-		return claim != null || absent;
+		return (claim != null || absent) && needsDecision();
 	}
 
 	/**
-	 * Respond to another node's claim. A decision should follow soon.
+	 * Respond to another node's claim. Ask {@link #needsDecision()} afterwards.
 	 */
 	public Term respond(NodeName node, @Nullable Term request) {
 		Claim claim = Claim.read(request);

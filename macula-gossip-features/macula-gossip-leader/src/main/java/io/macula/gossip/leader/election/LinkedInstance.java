@@ -43,6 +43,9 @@ final class LinkedInstance {
 	/** The version that it has to confirm. */
 	long required;
 
+	/** The same, without the versions that only report who leads. */
+	long awaited;
+
 	/** How many claims have come from it. */
 	long received;
 

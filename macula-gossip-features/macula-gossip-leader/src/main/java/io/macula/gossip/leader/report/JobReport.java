@@ -46,6 +46,18 @@ public record JobReport(Set<String> started, Set<String> running, JobInventory i
 		running = Set.copyOf(running);
 	}
 
+	/**
+	 * Return whether nothing has changed since an earlier report, except for the due
+	 * times and the runs in progress.
+	 */
+	public boolean differsOnlyInRuns(JobReport before) {
+		boolean sameTasks = this.progress.base() != 0
+				|| (before.progress.base() == 0 && this.dueTimes.keySet().equals(before.dueTimes.keySet()));
+		return sameTasks && this.started.isEmpty() && this.running.equals(before.running)
+				&& this.holdingCalls == before.holdingCalls && this.inventory.equals(before.inventory)
+				&& this.progress.standing().equals(before.progress.standing()) && this.progress.succeeded().isEmpty();
+	}
+
 	public Term toTerm() {
 		return TupleTerm.of(toTerm(this.started), toTerm(this.running), this.inventory.toTerm(),
 				Term.of(this.holdingCalls), timesToTerm(this.dueTimes), this.progress.toTerm());

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -52,8 +52,6 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 
 	private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
-	private static final Duration STEP = Duration.ofMillis(100);
-
 	private final FeatureNode cluster;
 
 	private final ElectionSettings settings;
@@ -62,7 +60,7 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 
 	private final OwnedThreads timerThread = new OwnedThreads();
 
-	private final ScheduledExecutorService timer = this.timerThread.timer("gossip-leader-");
+	private final ScheduledThreadPoolExecutor timer = this.timerThread.timer("gossip-leader-");
 
 	private final LeadershipEvents events;
 
@@ -87,6 +85,7 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 		this.settings = settings;
 
 		this.publisher = publisher;
+		this.timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
 		ListenerWatch watch = cluster.watchListeners("leadership events");
 		this.events = new LeadershipEvents(source, (event) -> watch.run(() -> publish(event)), this::step,
 				cluster::retrying);
@@ -220,8 +219,7 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 				this.events.start();
 				messenger.register(PROCESS, this::respond);
 			}
-			long period = Math.min(STEP.toNanos(), this.settings.maxPause().toNanos() / 10);
-			this.timer.scheduleWithFixedDelay(this::tick, 0, period, TimeUnit.NANOSECONDS);
+			scheduleTick(0);
 		}
 	}
 
@@ -318,7 +316,9 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 
 	@Override
 	public void close() {
-		this.timer.shutdown();
+		synchronized (this) {
+			this.timer.shutdown();
+		}
 		this.timerThread.awaitEnd();
 		this.events.close();
 		synchronized (this) {
@@ -335,17 +335,31 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 
 	private void membershipChanged(ApplicationEvent event) {
 		if (this.started && (event instanceof NodeDownEvent || event instanceof NodeUpEvent)) {
-			step();
+			requestStep();
 		}
 	}
 
 	private void tick() {
-		update(this.loop::tick);
-		act();
+		try {
+			update(this.loop::tick);
+			act();
+		}
+		finally {
+			synchronized (this) {
+				scheduleTick(this.loop.tickDelay());
+			}
+		}
+	}
+
+	private void scheduleTick(long nanos) {
+		if (!this.timer.isShutdown()) {
+			this.timer.schedule(this::tick, nanos, TimeUnit.NANOSECONDS);
+		}
 	}
 
 	/**
-	 * Make one step for all the messages that arrive until the timer's thread is free.
+	 * Make one step for all the messages and events that arrive until the timer's thread
+	 * is free.
 	 */
 	private void requestStep() {
 		if (this.stepRequested.compareAndSet(false, true)) {
@@ -416,11 +430,15 @@ final class ElectionRunner implements LeadershipRunner, ElectionJobGate.Runner {
 			return Term.of(isLeader());
 		}
 		Term response;
+		boolean news;
 		synchronized (this) {
 			response = this.loop.respond(message.node(), request);
+			news = this.loop.needsDecision();
 		}
-		// That step also wakes up the waiting threads
-		requestStep();
+		if (news) {
+			// That step also wakes up the waiting threads
+			requestStep();
+		}
 		return response;
 	}
 

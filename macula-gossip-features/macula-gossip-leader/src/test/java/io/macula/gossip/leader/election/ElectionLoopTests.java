@@ -129,6 +129,20 @@ class ElectionLoopTests {
 	}
 
 	@Test
+	void followerShouldRestUntilAClaimConcernsIt() {
+		start(1, A, B);
+		this.responses.put(A, claim(1, true, A));
+		this.responses.put(B, claim(2, false, null));
+		run(20);
+		this.loop.respond(B, claim(2, false, A).toTerm());
+		assertThat(this.loop.needsDecision()).as("after another follower's vote").isFalse();
+		assertThat(this.loop.tickDelay()).isBetween(3 * TICK.toNanos(), 4 * TICK.toNanos());
+		this.loop.respond(A, claim(0, true, A).toTerm());
+		assertThat(this.loop.needsDecision()).as("after the leader has dropped its ticket").isTrue();
+		assertThat(this.loop.tickDelay()).isEqualTo(TICK.toNanos());
+	}
+
+	@Test
 	void debugLogShouldReportElectionChangesAndSkippedJobCalls() {
 		start(1, A);
 		this.responses.put(A, claim(1, true, A));

@@ -34,8 +34,6 @@ final class SimulatedElection {
 
 	static final Duration STEP = Duration.ofMillis(50);
 
-	private static final int TIMER_STEPS = 2;
-
 	private static final int REDIAL_STEPS = 10;
 
 	private static final int DRAIN_STEPS = 20;
@@ -251,9 +249,10 @@ final class SimulatedElection {
 			node.loop.decide();
 			act(node);
 		}
-		if (this.now / STEP.toNanos() % TIMER_STEPS == 0) {
+		if (this.now >= node.nextTick) {
 			node.loop.tick();
 			act(node);
+			node.nextTick = this.now + node.loop.tickDelay();
 		}
 	}
 
@@ -299,7 +298,7 @@ final class SimulatedElection {
 				: null;
 		this.largestReport = Math.max(this.largestReport, call.content().claim().jobs().dueTimes().size());
 		if (response != null) {
-			to.stepRequested = true;
+			to.stepRequested |= to.loop.needsDecision();
 		}
 		after(this.delaySteps, () -> from.stepRequested |= from.loop.completed(call, response, false));
 	}
@@ -358,6 +357,8 @@ final class SimulatedElection {
 		private List<GossipNode> trusted = List.of(this.own);
 
 		private boolean stepRequested = true;
+
+		private long nextTick;
 
 		private int pausedSteps;
 
