@@ -3,7 +3,6 @@ package io.macula.gossip.cache.marks;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -195,18 +194,13 @@ public abstract class GuardedCache implements Cache {
 				if (!load.prepare()) {
 					return new NoOpCache(getName()).get(key, loader);
 				}
-				AtomicReference<@Nullable T> own = new AtomicReference<>();
-				T value = this.cache.get(key, () -> {
-					load.begin((transaction != null) ? transaction : transactions().ofThisThread());
-					own.set(load.keep(loader.call()));
-					return own.get();
-				});
+				T value = this.cache.get(key, load.calling(loader, transaction));
 				if (!load.overlapsALateStart()) {
 					return value;
 				}
 				// cache2k loads without a lock, and can then return another call's value
 				if (load.hasLoaded()) {
-					return own.get();
+					return (T) load.value();
 				}
 			}
 		}

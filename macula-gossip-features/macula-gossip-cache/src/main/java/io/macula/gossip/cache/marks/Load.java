@@ -1,5 +1,7 @@
 package io.macula.gossip.cache.marks;
 
+import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 
 import io.macula.gossip.cache.key.Mark;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * value even if that is not kept. Otherwise frequent evictions would make them load one
  * after another. Its methods are called in sequence, but on any thread.
  */
-final class Load implements AutoCloseable {
+final class Load implements Callable<@Nullable Object>, AutoCloseable {
 
 	private final GuardedStore store;
 
@@ -34,6 +36,12 @@ final class Load implements AutoCloseable {
 	private @Nullable ValueOrigin late;
 
 	private boolean nonBlocking;
+
+	private @Nullable Callable<?> loader;
+
+	private @Nullable ValueOrigin transaction;
+
+	private @Nullable Object value;
 
 	Load(GuardedStore store, Object key) {
 		store.log().lease().check();
@@ -108,6 +116,31 @@ final class Load implements AutoCloseable {
 			this.fill = fill;
 		}
 		return fill;
+	}
+
+	/**
+	 * Return this object as the store's loader, so that a hit allocates nothing else.
+	 * @param transaction the start of the caller's transaction
+	 */
+	@SuppressWarnings("unchecked")
+	<T> Callable<T> calling(Callable<T> loader, @Nullable ValueOrigin transaction) {
+		this.loader = loader;
+		this.transaction = transaction;
+		return (Callable<T>) this;
+	}
+
+	@Override
+	public @Nullable Object call() throws Exception {
+		begin((this.transaction != null) ? this.transaction : this.store.log().transactions().ofThisThread());
+		this.value = keep(Objects.requireNonNull(this.loader).call());
+		return this.value;
+	}
+
+	/**
+	 * Return what the loader has returned.
+	 */
+	@Nullable Object value() {
+		return this.value;
 	}
 
 	/**
