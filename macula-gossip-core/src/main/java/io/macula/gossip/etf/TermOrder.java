@@ -18,33 +18,10 @@ final class TermOrder implements Comparator<Term> {
 	private TermOrder() {
 	}
 
-	private static final List<Class<?>> TYPES = List.of(IntegerTerm.class, FloatTerm.class, AtomTerm.class,
-			ReferenceTerm.class, FunctionTerm.class, ExportTerm.class, PortTerm.class, PidTerm.class, TupleTerm.class,
-			MapTerm.class, ListTerm.class, BinaryTerm.class, BitStringTerm.class);
-
-	private static final Comparator<AtomTerm> ATOMS = Comparator.comparing(AtomTerm::name);
-
-	private static final Comparator<PidTerm> PIDS = Comparator.comparing(PidTerm::node, ATOMS)
-		.thenComparingLong(PidTerm::id)
-		.thenComparingLong(PidTerm::serial)
-		.thenComparingLong(PidTerm::creation);
-
-	private static final Comparator<PortTerm> PORTS = Comparator.comparing(PortTerm::node, ATOMS)
-		.thenComparingLong(PortTerm::id)
-		.thenComparingLong(PortTerm::creation);
-
-	private static final Comparator<ReferenceTerm> REFERENCES = Comparator.comparing(ReferenceTerm::node, ATOMS)
-		.thenComparingLong(ReferenceTerm::creation)
-		.thenComparing(ReferenceTerm::ids, TermOrder::compareIds);
-
-	private static final Comparator<ExportTerm> EXPORTS = Comparator.comparing(ExportTerm::module, ATOMS)
-		.thenComparing(ExportTerm::function, ATOMS)
-		.thenComparingInt(ExportTerm::arity);
-
 	@Override
 	public int compare(Term one, Term other) {
 		if (one.getClass() != other.getClass()) {
-			return Integer.compare(TYPES.indexOf(one.getClass()), TYPES.indexOf(other.getClass()));
+			return Integer.compare(Rare.TYPES.indexOf(one.getClass()), Rare.TYPES.indexOf(other.getClass()));
 		}
 		if (one instanceof AtomTerm atom) {
 			return atom.name().compareTo(((AtomTerm) other).name());
@@ -76,16 +53,16 @@ final class TermOrder implements Comparator<Term> {
 			return (byBytes != 0) ? byBytes : Integer.compare(bits.lastBits(), ((BitStringTerm) other).lastBits());
 		}
 		if (one instanceof PidTerm pid) {
-			return PIDS.compare(pid, (PidTerm) other);
+			return Rare.PIDS.compare(pid, (PidTerm) other);
 		}
 		if (one instanceof PortTerm port) {
-			return PORTS.compare(port, (PortTerm) other);
+			return Rare.PORTS.compare(port, (PortTerm) other);
 		}
 		if (one instanceof ReferenceTerm reference) {
-			return REFERENCES.compare(reference, (ReferenceTerm) other);
+			return Rare.REFERENCES.compare(reference, (ReferenceTerm) other);
 		}
 		if (one instanceof ExportTerm export) {
-			return EXPORTS.compare(export, (ExportTerm) other);
+			return Rare.EXPORTS.compare(export, (ExportTerm) other);
 		}
 		return Arrays.compareUnsigned(((FunctionTerm) one).sharedBytes(), ((FunctionTerm) other).sharedBytes());
 	}
@@ -133,6 +110,36 @@ final class TermOrder implements Comparator<Term> {
 	private static int compareIds(List<Long> one, List<Long> other) {
 		return Arrays.compare(one.stream().mapToLong(Long::longValue).toArray(),
 				other.stream().mapToLong(Long::longValue).toArray());
+	}
+
+	/**
+	 * What the keys of most maps do not need, and start-up therefore does not load.
+	 */
+	private static final class Rare {
+
+		private static final List<Class<?>> TYPES = List.of(IntegerTerm.class, FloatTerm.class, AtomTerm.class,
+				ReferenceTerm.class, FunctionTerm.class, ExportTerm.class, PortTerm.class, PidTerm.class,
+				TupleTerm.class, MapTerm.class, ListTerm.class, BinaryTerm.class, BitStringTerm.class);
+
+		private static final Comparator<AtomTerm> ATOMS = Comparator.comparing(AtomTerm::name);
+
+		private static final Comparator<PidTerm> PIDS = Comparator.comparing(PidTerm::node, ATOMS)
+			.thenComparingLong(PidTerm::id)
+			.thenComparingLong(PidTerm::serial)
+			.thenComparingLong(PidTerm::creation);
+
+		private static final Comparator<PortTerm> PORTS = Comparator.comparing(PortTerm::node, ATOMS)
+			.thenComparingLong(PortTerm::id)
+			.thenComparingLong(PortTerm::creation);
+
+		private static final Comparator<ReferenceTerm> REFERENCES = Comparator.comparing(ReferenceTerm::node, ATOMS)
+			.thenComparingLong(ReferenceTerm::creation)
+			.thenComparing(ReferenceTerm::ids, TermOrder::compareIds);
+
+		private static final Comparator<ExportTerm> EXPORTS = Comparator.comparing(ExportTerm::module, ATOMS)
+			.thenComparing(ExportTerm::function, ATOMS)
+			.thenComparingInt(ExportTerm::arity);
+
 	}
 
 }

@@ -112,21 +112,26 @@ public class ReadinessListener implements SmartApplicationListener {
 
 	private void drain() {
 		long deadline = System.nanoTime() + this.timeout.toNanos();
-		boolean routedTo = false;
 		for (GossipClusterService service : services()) {
 			service.drain(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
-			routedTo |= !service.getConnected().isEmpty();
 		}
-		if (routedTo && this.wasReady
-				&& (this.context.getEnvironment().containsProperty("local.server.port")
-						|| WebServerMetadata.isInContainer(this.context)
-						|| this.context.getBeansOfType(ServerMetadata.class, false, false)
-							.values()
-							.stream()
-							.anyMatch((server) -> !server.entries().isEmpty()))) {
+		if (this.wasReady && hasServer() && services().stream().anyMatch((each) -> !each.getConnected().isEmpty())) {
 			// A caller may have chosen this instance just before its node acknowledged
 			pause(Math.min(this.delay.toNanos(), deadline - System.nanoTime()));
 		}
+	}
+
+	private boolean hasServer() {
+		if (this.context.getEnvironment().containsProperty("local.server.port")
+				|| WebServerMetadata.isInContainer(this.context)) {
+			return true;
+		}
+		for (ServerMetadata server : this.context.getBeansOfType(ServerMetadata.class, false, false).values()) {
+			if (!server.entries().isEmpty()) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	private static void pause(long nanos) {

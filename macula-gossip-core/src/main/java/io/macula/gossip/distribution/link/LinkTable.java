@@ -1,6 +1,7 @@
 package io.macula.gossip.distribution.link;
 
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -357,8 +358,14 @@ public final class LinkTable {
 	public void close(String reason) {
 		List<Link> links = this.slots.withAll((slots) -> {
 			this.closed = true;
-			slots.forEach(LinkSlot::endDial);
-			return slots.stream().flatMap((slot) -> Stream.ofNullable(slot.link)).toList();
+			List<Link> open = new ArrayList<>();
+			for (LinkSlot slot : slots) {
+				slot.endDial();
+				if (slot.link != null) {
+					open.add(slot.link);
+				}
+			}
+			return open;
 		});
 		this.slots.changed();
 		finish(links, reason);
@@ -387,7 +394,11 @@ public final class LinkTable {
 	}
 
 	private static void finish(List<Link> links, String reason) {
-		links.stream().filter(Link::isFlushed).forEach((link) -> link.finish(reason));
+		for (Link link : links) {
+			if (link.isFlushed()) {
+				link.finish(reason);
+			}
+		}
 	}
 
 	private static void release(List<Link> links, String reason) {

@@ -1,6 +1,7 @@
 package io.macula.gossip.service.linking;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,11 +51,12 @@ final class DrainAcknowledgements {
 	synchronized List<NodeName> await(long serial, Duration timeout) throws InterruptedException {
 		long begun = System.nanoTime();
 		while (true) {
-			List<NodeName> missing = this.serials.entrySet()
-				.stream()
-				.filter((entry) -> entry.getValue() < serial)
-				.map(Map.Entry::getKey)
-				.toList();
+			List<NodeName> missing = new ArrayList<>();
+			for (Map.Entry<NodeName, Long> node : this.serials.entrySet()) {
+				if (node.getValue() < serial) {
+					missing.add(node.getKey());
+				}
+			}
 			long left = TimeUnit.NANOSECONDS.convert(timeout) - (System.nanoTime() - begun);
 			if (missing.isEmpty() || left <= 0) {
 				return missing;

@@ -151,8 +151,9 @@ final class StateExchange {
 		if (this.local.hasCrashed()) {
 			return;
 		}
-		this.acknowledgements.nodes()
-			.forEach((node) -> this.node.sendState(node, ReservedNames.METADATA, Metadata.LEAVING));
+		for (NodeName node : this.acknowledgements.nodes()) {
+			this.node.sendState(node, ReservedNames.METADATA, Metadata.LEAVING);
+		}
 	}
 
 }
