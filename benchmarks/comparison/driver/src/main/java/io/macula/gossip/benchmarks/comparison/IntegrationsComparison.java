@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  */
 public final class IntegrationsComparison {
 
-	private static final List<String> PARTS = List.of("events", "baseline", "calls", "caches", "evictions", "leader",
-			"hazelcast", "size", "mesh", "idle", "rolling", "phoenix");
+	private static final List<String> PARTS = List.of("events", "quick-events", "baseline", "calls", "caches",
+			"evictions", "leader", "hazelcast", "size", "mesh", "idle", "rolling", "phoenix");
 
 	private static final int NODES = 5;
 
@@ -43,7 +43,7 @@ public final class IntegrationsComparison {
 		List<String> parts = Stream.of(args).filter((argument) -> !argument.equals("--short")).toList();
 		if (!PARTS.containsAll(parts)) {
 			System.err.println(
-					"Usage: integrations.sh [--short] [events] [baseline] [calls] [caches] [evictions] [leader] [hazelcast] [size] [mesh] [idle] [rolling] [phoenix]");
+					"Usage: integrations.sh [--short] [events] [quick-events] [baseline] [calls] [caches] [evictions] [leader] [hazelcast] [size] [mesh] [idle] [rolling] [phoenix]");
 			System.exit(2);
 		}
 		if (!NetworkNamespace.here()) {
@@ -54,6 +54,7 @@ public final class IntegrationsComparison {
 		for (String part : parts.isEmpty() ? PARTS : parts) {
 			switch (part) {
 				case "events" -> comparison.events();
+				case "quick-events" -> comparison.quickEvents();
 				case "baseline" -> comparison.eventsBesideTheBaseline();
 				case "calls" -> comparison.calls();
 				case "evictions" -> comparison.evictions();
@@ -71,30 +72,44 @@ public final class IntegrationsComparison {
 	}
 
 	private void events() throws IOException, InterruptedException {
-		Table table = new Table("System", "First 10,000 events (ms)", "Events/s, up to 2 million", "Largest heap (MB)",
+		Table table = eventTable();
+		events(table, List.of("ours", "redis", "hazelcast"), 9, 200_000);
+		events(table, List.of("ours-tls", "redis-tls"), 9, 200_000);
+	}
+
+	/**
+	 * Ends within five minutes, so its warm rates come from JVMs that are still
+	 * compiling.
+	 */
+	private void quickEvents() throws IOException, InterruptedException {
+		events(eventTable(), List.of("ours", "baseline", "redis", "hazelcast"), 3, 40_000);
+	}
+
+	private static Table eventTable() {
+		return new Table("System", "First 10,000 events (ms)", "Events/s, warming up", "Largest heap (MB)",
 				"Events/s, warm", "Median latency (us)", "After 10 s of silence (us)");
-		events(table, List.of("ours", "redis", "hazelcast"));
-		events(table, List.of("ours-tls", "redis-tls"));
 	}
 
 	/**
 	 * Each system warms up alone, because its compilers would slow the others down. Then
 	 * they take turns, so that a change in the machine's speed affects all.
 	 */
-	private void events(Table table, List<String> systems) throws IOException, InterruptedException {
+	private void events(Table table, List<String> systems, int fullRounds, int events)
+			throws IOException, InterruptedException {
+		int rounds = this.brief ? 1 : fullRounds;
 		startRedis(systems.contains("redis-tls"));
 		List<EventCluster> clusters = new ArrayList<>();
 		for (String system : systems) {
 			// Redis with TLS is several times slower
-			int count = this.brief ? 2000 : (system.equals("redis-tls") ? 20_000 : 200_000);
-			clusters.add(new EventCluster(system, startNodes("EventNode", NODES, system), count, this.brief ? 1 : 9));
+			int count = this.brief ? 2000 : (system.equals("redis-tls") ? events / 10 : events);
+			clusters.add(new EventCluster(system, startNodes("EventNode", NODES, system), count, rounds));
 		}
-		for (int turn = 0; turn < (this.brief ? 1 : 9); turn++) {
+		for (int turn = 0; turn < rounds; turn++) {
 			for (EventCluster cluster : clusters) {
 				cluster.measureWarm();
 			}
 		}
-		for (int turn = 0; turn < (this.brief ? 1 : 5); turn++) {
+		for (int turn = 0; turn < Math.min(rounds, 5); turn++) {
 			TimeUnit.SECONDS.sleep(this.brief ? 0 : 10);
 			for (EventCluster cluster : clusters) {
 				cluster.measureOneEvent();

@@ -27,12 +27,14 @@ final class MeshCost {
 	/** Each link has one keep-alive in this time. */
 	private static final Duration IDLE = Duration.ofSeconds(15);
 
-	/** Up to this size, nodes join without a break, which overloads two cores. */
-	private static final int BUSY = 75;
+	/**
+	 * Up to this size, nodes join without a break. Beyond it, that overloads two cores.
+	 */
+	private static final int BUSY = 60;
 
 	private static final List<String> COSTS = List.of("System", "Nodes", "Idle (% of a core for each node)",
-			"Join (connections)", "Join (segments)", "Join (CPU s)", "Stop (segments)", "Stop (CPU s)", "Leader's stop (segments)",
-			"Leader's stop (datagrams)", "Leader's stop (CPU s)");
+			"Join (connections)", "Join (segments)", "Join (CPU s)", "Stop (segments)", "Stop (CPU s)",
+			"Leader's stop (segments)", "Leader's stop (datagrams)", "Leader's stop (CPU s)");
 
 	private static final List<String> FAULTS = List.of("False downs", "Leaders", "Two at once", "Runs", "Repeated",
 			"Missed");
@@ -92,7 +94,7 @@ final class MeshCost {
 	 */
 	void measureLarge() throws IOException, InterruptedException {
 		Table table = new Table(Stream.concat(COSTS.stream(), FAULTS.stream()).toArray(String[]::new));
-		restart(table, "with a leader", ours("job"), 60, 100);
+		restart(table, "with a leader", ours("job"), 60, 80, 100);
 		restart(table, "baseline", ours("job").withBaseline(), 60);
 		restart(table, "JGroups", jgroups(), 60);
 	}
@@ -101,9 +103,8 @@ final class MeshCost {
 			throws IOException, InterruptedException {
 		try (MeshProcesses mesh = new MeshProcesses(program, JVMS_OF_LARGE, this.ports.next())) {
 			for (int size : this.brief ? new int[] { JVMS_OF_LARGE } : sizes) {
-				String turns = (size > BUSY) ? "FFLFFLFFLF" : "FFL";
 				table.row(Stream
-					.concat(replace(mesh, system, size, this.brief ? "FL" : turns).stream(), faults(mesh).stream())
+					.concat(replace(mesh, system, size, this.brief ? "FL" : "FFL").stream(), faults(mesh).stream())
 					.toArray());
 			}
 		}
@@ -205,7 +206,8 @@ final class MeshCost {
 		 * Return a count without what an idle mesh has in the same time.
 		 */
 		double beyond(Usage idle, ToDoubleFunction<Usage> count) {
-			return Math.rint(Math.max(0, count.applyAsDouble(this) - count.applyAsDouble(idle) / idle.seconds * this.seconds));
+			return Math
+				.rint(Math.max(0, count.applyAsDouble(this) - count.applyAsDouble(idle) / idle.seconds * this.seconds));
 		}
 
 	}
