@@ -14,9 +14,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Runs {@link AbstractCacheContract} at default settings.
  */
-class DirectCacheContractTests extends AbstractCacheContract {
+class DirectCacheContractIT extends AbstractCacheContract {
 
-	DirectCacheContractTests() {
+	DirectCacheContractIT() {
 		super(true);
 	}
 
