@@ -22,11 +22,6 @@
 		<module>macula-gossip-hazelcast</module>
 	</modules>
 
-	<properties>
-		<!-- Most tests wait most of the time -->
-		<test.forks>3</test.forks>
-	</properties>
-
 	<dependencies>
 		<dependency>
 			<groupId>io.macula</groupId>
@@ -87,5 +82,15 @@
 			</plugin>
 		</plugins>
 	</build>
+
+	<profiles>
+		<profile>
+			<id>full</id>
+			<properties>
+				<!-- The contracts wait most of the time. The unit tests are shorter than a JVM's start. -->
+				<test.forks>3</test.forks>
+			</properties>
+		</profile>
+	</profiles>
 
 </project>

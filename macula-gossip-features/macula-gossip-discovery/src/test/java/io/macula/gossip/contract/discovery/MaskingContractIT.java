@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * it is plain. Accessors and JSON have the raw value.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class MaskingContractTests {
+class MaskingContractIT {
 
 	private final Cluster cluster = Cluster.inMemory();
 
