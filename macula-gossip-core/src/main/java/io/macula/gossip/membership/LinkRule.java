@@ -215,10 +215,6 @@ final class LinkRule implements ConnectionRule {
 	public void linkDown(MemberEntry entry, NodeDownReason reason, String cause, long now) {
 		if (entry.isUp()) {
 			lost(entry, now);
-			if (reason == NodeDownReason.LEFT) {
-				// It announces itself if it returns
-				entry.keepUntil = now;
-			}
 			if (reason == NodeDownReason.LINK_CLOSED && mayRedialAtOnce(entry, now)) {
 				entry.redialled = true;
 				entry.afterRedialAt = entry.reconnectAt;

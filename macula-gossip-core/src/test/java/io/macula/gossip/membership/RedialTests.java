@@ -76,10 +76,10 @@ class RedialTests {
 	}
 
 	@Test
-	void nodeThatLeftTheClusterShouldNotBeRedialled() {
+	void nodeThatLeftShouldBeRedialledLaterInCaseItRestartsWithoutMulticast() {
 		link(true, 1000);
 		this.membership.linkLeft(A, "left", this.now);
-		assertThat(millisToNextDial()).isEqualTo(10_000);
+		assertThat(millisToNextDial()).isBetween(750L, 1510L);
 	}
 
 	@Test
