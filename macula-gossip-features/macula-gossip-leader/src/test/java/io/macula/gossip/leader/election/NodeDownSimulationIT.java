@@ -102,23 +102,24 @@ class NodeDownSimulationIT {
 		for (int seed : seeds()) {
 			Random random = new Random(new SplittableRandom(seed).nextLong());
 			List<SimulatedInstance> all = loseThreeOfFive(random);
+			List<SimulatedInstance> reachable = new ArrayList<>(all.subList(0, 2));
 			int stopAfter = random.nextInt(4);
 			for (int started = 0; started <= 3; started++) {
 				if (started == stopAfter) {
 					all.get(0).node.close();
 				}
 				if (started < 3) {
-					this.application.start(List.of(), 1);
+					reachable.add(this.application.start(List.of(), 1));
 				}
 				// The leader either has time for its calls, or clearly has not
 				this.application.run(random.nextBoolean() ? random.nextInt(1_000) : 10_000);
 			}
 			this.application.run(12_000);
-			assertThat(all.subList(0, 2)).as("seed %d", seed)
+			assertThat(reachable).as("seed %d", seed)
 				.flatMap((instance) -> instance.released)
 				.containsExactlyInAnyOrderElementsOf(
 						IntStream.of(0, 2, 3, 4).mapToObj((index) -> all.get(index).node.name()).toList());
-			assertThat(all.subList(0, 2)).as("seed %d", seed)
+			assertThat(reachable).as("seed %d", seed)
 				.flatMap((instance) -> instance.node.log)
 				.noneMatch((line) -> line.contains("may have run on no instance"));
 		}
