@@ -82,7 +82,7 @@ public final class IntegrationsComparison {
 	 * compiling.
 	 */
 	private void quickEvents() throws IOException, InterruptedException {
-		events(eventTable(), List.of("ours", "baseline", "redis", "hazelcast"), 3, 40_000);
+		events(eventTable(), List.of("ours", "baseline", "redis", "hazelcast"), 3, 25_000);
 	}
 
 	private static Table eventTable() {
