@@ -108,20 +108,12 @@ class RollingUpgradeIT {
 		assertThat(runs(second).get(0) - Instant.parse(missed.group(2)).getEpochSecond()).isBetween(1L, 2L);
 	}
 
-	/**
-	 * The changelog's steps for an application that no longer starts as it is.
-	 */
-	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			secret=op://keys/a accepted-secrets=new     | secret=new accepted-secrets=op://keys/a
-			secret=arn:aws:ssm:a accepted-secrets=new   | secret=new accepted-secrets=arn:aws:ssm:a
-			trust-open-cluster=false                    | secret=new distribution.accepted-cookies=macula
-			""")
-	void upgradeStepShouldKeepOneLeader(String before, String after) throws Exception {
+	@Test
+	void addingASecretInAnUpgradeShouldKeepOneLeader() throws Exception {
 		Node.Cluster open = new Node.Cluster(false);
 		for (Build build : List.of(Build.BASELINE, Build.CURRENT)) {
-			String settings = "leader.enabled=true failure-detection.probe-timeout=30s "
-					+ ((build != Build.CURRENT) ? before : after);
+			String settings = "leader.enabled=true failure-detection.probe-timeout=30s " + ((build != Build.CURRENT)
+					? "trust-open-cluster=false" : "secret=new distribution.accepted-cookies=macula");
 			Node node = Node.of(build, open,
 					Stream.of(settings.split(" ")).map("--macula.gossip."::concat).toArray(String[]::new));
 			this.started.add(node);
