@@ -73,7 +73,7 @@ public final class IntegrationsComparison {
 
 	private void events() throws IOException, InterruptedException {
 		Table table = eventTable();
-		events(table, List.of("ours", "redis", "hazelcast"), 9, 200_000);
+		events(table, List.of("ours", "baseline", "redis", "hazelcast"), 9, 200_000);
 		events(table, List.of("ours-tls", "redis-tls"), 9, 200_000);
 	}
 
@@ -82,7 +82,7 @@ public final class IntegrationsComparison {
 	 * compiling.
 	 */
 	private void quickEvents() throws IOException, InterruptedException {
-		events(eventTable(), List.of("ours", "baseline", "redis", "hazelcast"), 3, 25_000);
+		events(eventTable(), List.of("ours", "redis", "hazelcast"), 3, 25_000);
 	}
 
 	private static Table eventTable() {
