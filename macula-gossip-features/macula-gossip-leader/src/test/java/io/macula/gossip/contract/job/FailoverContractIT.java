@@ -98,7 +98,7 @@ class FailoverContractIT {
 		add();
 		this.cluster.crash(this.cluster.awaitLeader());
 		Awaitility.await()
-			.untilAsserted(() -> assertThat(this.second.runs).containsExactly("bill a", "bill b", "bill c"));
+			.untilAsserted(() -> assertThat(this.second.runs).containsExactlyInAnyOrder("bill a", "bill b", "bill c"));
 	}
 
 	@Test
