@@ -1,5 +1,6 @@
 package io.macula.gossip.leader.election;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -106,7 +107,7 @@ final class Election {
 		this.environment = environment;
 		this.otherLeaders = new OtherLeaders(self, this.peers);
 		this.jobs = new JobExchange(this.peers, jobs);
-		this.claim = new Claim(1, 0, false, false, new Vote(null, false, 1, false, environment), JobReport.EMPTY,
+		this.claim = new Claim(1, 0, false, false, new Vote(null, false, 1, false, environment, 0), JobReport.EMPTY,
 				false);
 		this.settings = settings;
 		this.calls = new CallQueue(self, this.peers, now);
@@ -354,17 +355,18 @@ final class Election {
 	}
 
 	/**
-	 * Return whether this node reaches as many candidates as one that is already queued.
-	 * A newcomer then need not listen any longer, and can take over at once.
+	 * Return whether this node reaches the same candidates as the queued one with the
+	 * most. A newcomer then need not listen any longer, and can take over at once.
 	 */
 	private boolean hasFoundAll() {
 		return isConfirmed() && this.peers.claims()
 			.map(Map.Entry::getValue)
 			.filter((claim) -> claim.hasTicket() || claim.leading())
 			.map(Claim::vote)
-			.mapToLong(Vote::reach)
-			.max()
-			.orElse(Long.MAX_VALUE) <= reach();
+			.max(Comparator.comparingLong(Vote::reach))
+			.filter((widest) -> (widest.reached() != 0) ? widest.reached() == this.peers.checksumWith(this.self)
+					: widest.reach() <= reach())
+			.isPresent();
 	}
 
 	private void vote() {
@@ -633,7 +635,8 @@ final class Election {
 	 */
 	private void setVote(@Nullable NodeName candidate, boolean leading, @Nullable LinkedInstance counted) {
 		Vote vote = new Vote(candidate, leading, reach(), reach() >= this.settings.minimumNodes(),
-				this.environment.isEmpty() ? environmentOf(candidate) : this.environment);
+				this.environment.isEmpty() ? environmentOf(candidate) : this.environment,
+				this.peers.checksumWith(this.self));
 		Vote before = ownVote();
 		if (vote.equals(before)) {
 			return;
@@ -653,7 +656,7 @@ final class Election {
 			this.calls.report();
 		}
 		// Only hasFoundAll reads the reach, and only that of a queued node
-		if (vote.reach() != before.reach() && (this.claim.hasTicket() || this.claim.leading())) {
+		if (vote.reached() != before.reached() && (this.claim.hasTicket() || this.claim.leading())) {
 			this.peers.withoutTicket().stream().filter((peer) -> peer != counted).forEach(this::require);
 		}
 	}

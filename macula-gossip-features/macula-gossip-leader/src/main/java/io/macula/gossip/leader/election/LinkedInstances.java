@@ -29,6 +29,8 @@ final class LinkedInstances {
 
 	private int candidates;
 
+	private long checksum;
+
 	/** Built when it is read after a change. */
 	private @Nullable Claims claims;
 
@@ -62,7 +64,9 @@ final class LinkedInstances {
 	 */
 	void setClaim(LinkedInstance peer, @Nullable Claim claim) {
 		if (contains(peer)) {
-			this.candidates += ((claim != null) ? 1 : 0) - ((peer.claim != null) ? 1 : 0);
+			int added = ((claim != null) ? 1 : 0) - ((peer.claim != null) ? 1 : 0);
+			this.candidates += added;
+			this.checksum += added * checksumOf(peer.name);
 			this.claims = null;
 			if (claim != null && !claim.hasTicket()) {
 				this.withoutTicket.add(peer);
@@ -102,6 +106,18 @@ final class LinkedInstances {
 	 */
 	int candidates() {
 		return this.candidates;
+	}
+
+	/**
+	 * Return a number that stands for the names of those peers and of this node.
+	 */
+	long checksumWith(NodeName self) {
+		return this.checksum + checksumOf(self);
+	}
+
+	private static long checksumOf(NodeName name) {
+		// The hash codes of app-1 and app-4 have the same sum as those of app-2 and app-3
+		return (long) name.value().hashCode() * Integer.reverse(name.value().hashCode());
 	}
 
 	Stream<Map.Entry<NodeName, Claim>> claims() {

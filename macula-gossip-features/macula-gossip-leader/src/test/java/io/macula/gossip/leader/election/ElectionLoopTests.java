@@ -244,7 +244,7 @@ class ElectionLoopTests {
 	}
 
 	private Claim claim(long ticket, boolean leading, NodeName candidate) {
-		return new Claim(++this.version, ticket, false, leading, new Vote(candidate, leading, 3, true, ""),
+		return new Claim(++this.version, ticket, false, leading, new Vote(candidate, leading, 3, true, "", 0),
 				JobReport.EMPTY, false);
 	}
 

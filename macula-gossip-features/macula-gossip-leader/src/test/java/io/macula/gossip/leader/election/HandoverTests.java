@@ -30,7 +30,7 @@ class HandoverTests {
 		election.follow(Map.of(SUCCESSOR, "link"), 0);
 		election.step(true, false, false, false, 0);
 		election.received(SUCCESSOR,
-				new Claim(1, 0, false, false, new Vote(null, false, 1, true, ""), JobReport.EMPTY, false));
+				new Claim(1, 0, false, false, new Vote(null, false, 1, true, "", 0), JobReport.EMPTY, false));
 		jobs.begin("export");
 		election.dropTicket();
 		Handover handover = new Handover(election, 0, CompletableFuture.completedFuture(true));

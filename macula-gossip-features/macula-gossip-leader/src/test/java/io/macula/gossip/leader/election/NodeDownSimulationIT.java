@@ -126,6 +126,23 @@ class NodeDownSimulationIT {
 	}
 
 	@Test
+	void whenNewInstancesLinkWithEachOtherFirstShouldQueueThemBehindTheHolders() {
+		List<SimulatedInstance> all = loseThreeOfFive(new Random(0));
+		SimulatedInstance first = this.application.start(List.of(), 1);
+		SimulatedInstance second = this.application.start(List.of(), 1);
+		// The first one reaches as many instances as the leader, but not the same
+		this.application.cluster.cut(first.node, all.get(1).node);
+		all.subList(0, 2).forEach((holder) -> this.application.cluster.cut(second.node, holder.node));
+		this.application.run(2_000);
+		this.application.cluster.heal();
+		this.application.run(2_000);
+		all.get(0).node.close();
+		this.application.run(20_000);
+		assertThat(all.get(1).released).containsExactlyInAnyOrderElementsOf(
+				IntStream.of(0, 2, 3, 4).mapToObj((index) -> all.get(index).node.name()).toList());
+	}
+
+	@Test
 	void onlyTheLastHolderOfACallShouldWarnWhenItStops() {
 		List<SimulatedInstance> all = loseThreeOfFive(new Random(0));
 		for (SimulatedInstance holder : all.subList(0, 2)) {
