@@ -62,6 +62,7 @@
 		<failsafe.forks>${test.forks}</failsafe.forks>
 		<!-- The profile "full" overrides these to run all tests and checks -->
 		<further.tests>**/*Tests.java</further.tests>
+		<uncompiled.tests>**/*IT.java</uncompiled.tests>
 		<excluded.groups>jazzer,slow</excluded.groups>
 		<slow-tests.phase>none</slow-tests.phase>
 		<skipITs>true</skipITs>
@@ -225,6 +226,9 @@
 						<compilerArgs>
 							<arg>-Xlint:all,-processing,-serial,-options,-classfile,-try</arg>
 						</compilerArgs>
+						<testExcludes>
+							<testExclude>${uncompiled.tests}</testExclude>
+						</testExcludes>
 					</configuration>
 				</plugin>
 				<plugin>
@@ -419,6 +423,7 @@
 			</modules>
 			<properties>
 				<further.tests>**/*IT.java</further.tests>
+				<uncompiled.tests>none</uncompiled.tests>
 				<excluded.groups>jazzer</excluded.groups>
 				<slow-tests.phase>test</slow-tests.phase>
 				<skipITs>false</skipITs>

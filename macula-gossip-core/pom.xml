@@ -277,6 +277,7 @@
 		<profile>
 			<id>soak</id>
 			<properties>
+				<uncompiled.tests>none</uncompiled.tests>
 				<excluded.groups>jazzer</excluded.groups>
 				<slow-tests.phase>test</slow-tests.phase>
 				<gossip.soak.seconds>3600</gossip.soak.seconds>
@@ -320,6 +321,7 @@
 		<profile>
 			<id>hostile</id>
 			<properties>
+				<uncompiled.tests>none</uncompiled.tests>
 				<excluded.groups>jazzer</excluded.groups>
 				<slow-tests.phase>test</slow-tests.phase>
 				<gossip.flood.seconds>60</gossip.flood.seconds>

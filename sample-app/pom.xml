@@ -18,6 +18,7 @@
 		<!-- Only for the build in this repository -->
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<further.tests>**/*Tests.java</further.tests>
+		<uncompiled.tests>none</uncompiled.tests>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
 		<skipTests>false</skipTests>
 		<skipITs>${skipTests}</skipITs>

@@ -26,8 +26,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Smoke tests for two instances on the loopback interface. They cover discovery, events,
- * cache eviction and leader election. These tests run in the default build, with the
- * cases in {@code default-build.txt}. The rest of this module needs {@code -Pfull}.
+ * cache eviction and leader election. These tests run in the default build. The rest of
+ * this module needs {@code -Pfull}.
  */
 class TwoInstancesTests {
 
