@@ -70,6 +70,8 @@
 							<excludedGroups>${excluded.groups},alone,timed</excludedGroups>
 							<!-- most tests wait most of the time -->
 							<forkCount>${test.forks}</forkCount>
+							<!-- the long tests in "security" and "service" come first, so that the forks end together -->
+							<runOrder>reversealphabetical</runOrder>
 						</configuration>
 					</execution>
 					<!-- Timing-sensitive tests that use little CPU, so they can run side by side -->

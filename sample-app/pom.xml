@@ -19,6 +19,7 @@
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<further.tests>**/*Tests.java</further.tests>
 		<uncompiled.tests>none</uncompiled.tests>
+		<test.forks>2</test.forks>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
 		<skipTests>false</skipTests>
 		<skipITs>${skipTests}</skipITs>
