@@ -44,7 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that a host which loses its path to the two others runs no job and releases
- * nobody's work, and that they release its work once.
+ * nobody's work, and that they release its work once. In an even split, both sides lead.
  */
 @Tag("slow")
 @Requires(Lan.Possible.class)
@@ -95,6 +95,36 @@ class CutOffContractIT {
 				this.instances.forEach(ApplicationProcess::close);
 			}
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1, 2", "2, 0" })
+	void evenSplitShouldGiveEachSideALeaderUnlessTheMinimumIsAMajority(int minimum, int leaders) throws Exception {
+		try (Lan lan = new Lan(2)) {
+			try {
+				IntStream.rangeClosed(1, 2).forEach((host) -> start(lan, host, minimum));
+				awaitAll(" 1");
+				lan.run("partition", 1, "2");
+				awaitAll(" 0");
+				awaitLeaders(leaders);
+				lan.run("heal");
+				awaitAll(" 1");
+				awaitLeaders(1);
+			}
+			finally {
+				this.instances.forEach(ApplicationProcess::close);
+			}
+		}
+	}
+
+	private void awaitLeaders(int count) {
+		Awaitility.await().during(Duration.ofSeconds(3)).untilAsserted(() -> {
+			int leaders = 0;
+			for (ApplicationProcess instance : this.instances) {
+				leaders += instance.ask("state").startsWith(instance.name() + " ") ? 1 : 0;
+			}
+			assertThat(leaders).as("instances that lead").isEqualTo(count);
+		});
 	}
 
 	@Test
