@@ -119,7 +119,8 @@ class NodeDownSimulationIT {
 				.flatMap((instance) -> instance.released)
 				.containsExactlyInAnyOrderElementsOf(
 						IntStream.of(0, 2, 3, 4).mapToObj((index) -> all.get(index).node.name()).toList());
-			assertThat(reachable).as("seed %d", seed)
+			// A new instance that links with the successor after the stop cannot know
+			assertThat(all.subList(0, 2)).as("seed %d", seed)
 				.flatMap((instance) -> instance.node.log)
 				.noneMatch((line) -> line.contains("may have run on no instance"));
 		}
