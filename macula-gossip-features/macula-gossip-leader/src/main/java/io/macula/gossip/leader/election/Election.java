@@ -1,6 +1,5 @@
 package io.macula.gossip.leader.election;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -287,7 +286,7 @@ final class Election {
 			dropTicket();
 		}
 		long delay = this.settings.initialDelay().toNanos() * (connecting ? MAX_DELAYS : 1);
-		this.listened |= (!joining && now - this.listeningSince >= delay) || hasFoundAll();
+		this.listened = this.listened || (!joining && now - this.listeningSince >= delay) || hasFoundAll();
 		if (!this.claim.hasTicket() && ready && this.listened && isConfirmed()) {
 			setTicket(++this.highestTicket, this.peers.claims().findAny().isEmpty());
 		}
@@ -355,18 +354,23 @@ final class Election {
 	}
 
 	/**
-	 * Return whether this node reaches the same candidates as the queued one with the
-	 * most. A newcomer then need not listen any longer, and can take over at once.
+	 * Return whether this node reaches as many candidates as each one that is already
+	 * queued. A newcomer then need not listen any longer, and can take over at once. The
+	 * established ones are counted too, so that another newcomer does not stand in for
+	 * one that holds calls.
 	 */
 	private boolean hasFoundAll() {
-		return isConfirmed() && this.peers.claims()
+		List<Vote> queued = this.peers.claims()
 			.map(Map.Entry::getValue)
 			.filter((claim) -> claim.hasTicket() || claim.leading())
 			.map(Claim::vote)
-			.max(Comparator.comparingLong(Vote::reach))
-			.filter((widest) -> (widest.reached() != 0) ? widest.reached() == this.peers.checksumWith(this.self)
-					: widest.reach() <= reach())
-			.isPresent();
+			.toList();
+		return isConfirmed() && !queued.isEmpty()
+				&& queued.stream().allMatch((vote) -> vote.reach() <= reach() && vote.established() <= established());
+	}
+
+	private long established() {
+		return this.peers.established() + (this.claim.isEstablished() ? 1 : 0);
 	}
 
 	private void vote() {
@@ -635,8 +639,7 @@ final class Election {
 	 */
 	private void setVote(@Nullable NodeName candidate, boolean leading, @Nullable LinkedInstance counted) {
 		Vote vote = new Vote(candidate, leading, reach(), reach() >= this.settings.minimumNodes(),
-				this.environment.isEmpty() ? environmentOf(candidate) : this.environment,
-				this.peers.checksumWith(this.self));
+				this.environment.isEmpty() ? environmentOf(candidate) : this.environment, established());
 		Vote before = ownVote();
 		if (vote.equals(before)) {
 			return;
@@ -656,7 +659,8 @@ final class Election {
 			this.calls.report();
 		}
 		// Only hasFoundAll reads the reach, and only that of a queued node
-		if (vote.reached() != before.reached() && (this.claim.hasTicket() || this.claim.leading())) {
+		if ((vote.reach() != before.reach() || vote.established() != before.established())
+				&& (this.claim.hasTicket() || this.claim.leading())) {
 			this.peers.withoutTicket().stream().filter((peer) -> peer != counted).forEach(this::require);
 		}
 	}

@@ -29,7 +29,7 @@ final class LinkedInstances {
 
 	private int candidates;
 
-	private long checksum;
+	private int established;
 
 	/** Built when it is read after a change. */
 	private @Nullable Claims claims;
@@ -64,9 +64,8 @@ final class LinkedInstances {
 	 */
 	void setClaim(LinkedInstance peer, @Nullable Claim claim) {
 		if (contains(peer)) {
-			int added = ((claim != null) ? 1 : 0) - ((peer.claim != null) ? 1 : 0);
-			this.candidates += added;
-			this.checksum += added * checksumOf(peer.name);
+			count(peer.claim, -1);
+			count(claim, 1);
 			this.claims = null;
 			if (claim != null && !claim.hasTicket()) {
 				this.withoutTicket.add(peer);
@@ -76,6 +75,13 @@ final class LinkedInstances {
 			}
 		}
 		peer.claim = claim;
+	}
+
+	private void count(@Nullable Claim claim, int change) {
+		if (claim != null) {
+			this.candidates += change;
+			this.established += claim.isEstablished() ? change : 0;
+		}
 	}
 
 	boolean contains(LinkedInstance peer) {
@@ -109,15 +115,10 @@ final class LinkedInstances {
 	}
 
 	/**
-	 * Return a number that stands for the names of those peers and of this node.
+	 * Return how many of those claims are {@link Claim#isEstablished() established}.
 	 */
-	long checksumWith(NodeName self) {
-		return this.checksum + checksumOf(self);
-	}
-
-	private static long checksumOf(NodeName name) {
-		// The hash codes of app-1 and app-4 have the same sum as those of app-2 and app-3
-		return (long) name.value().hashCode() * Integer.reverse(name.value().hashCode());
+	int established() {
+		return this.established;
 	}
 
 	Stream<Map.Entry<NodeName, Claim>> claims() {

@@ -20,10 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param eligible whether those are as many as its own minimum, so that it could lead
  * @param environment the environment that the node works for: its own, or else its
  * candidate's; empty for none
- * @param reached a checksum of the candidates in its reach; 0 from the baseline
+ * @param established how many candidates in its reach are no newcomers; 0 from the
+ * baseline
  */
 record Vote(@Nullable NodeName candidate, boolean leading, long reach, boolean eligible, String environment,
-		long reached) {
+		long established) {
 
 	/**
 	 * Return whether this vote concerns the election of an environment. A node without an
@@ -52,7 +53,7 @@ record Vote(@Nullable NodeName candidate, boolean leading, long reach, boolean e
 	Term toTerm() {
 		return TupleTerm.of(BinaryTerm.ofUtf8((this.candidate != null) ? this.candidate.value() : ""),
 				Term.of(this.leading), IntegerTerm.of(this.reach), Term.of(this.eligible),
-				BinaryTerm.ofUtf8(this.environment), IntegerTerm.of(this.reached));
+				BinaryTerm.ofUtf8(this.environment), IntegerTerm.of(this.established));
 	}
 
 	static @Nullable Vote read(Term term) {
@@ -63,8 +64,8 @@ record Vote(@Nullable NodeName candidate, boolean leading, long reach, boolean e
 			return new Vote((name != null && NodeName.isValid(name)) ? NodeName.of(name) : null,
 					AtomTerm.TRUE.equals(tuple.get(1)), reach.longValue(), AtomTerm.TRUE.equals(tuple.get(3)),
 					Objects.toString(environment.utf8(), ""),
-					(tuple.size() > 5 && tuple.get(5) instanceof IntegerTerm sum && sum.isLong()) ? sum.longValue()
-							: 0);
+					(tuple.size() > 5 && tuple.get(5) instanceof IntegerTerm count && count.isLong())
+							? count.longValue() : 0);
 		}
 		return null;
 	}

@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class ClaimTests {
 
-	private final Claim claim = new Claim(3, 1, false, true, new Vote(NodeName.of("a@host"), true, 2, true, "test", -5),
+	private final Claim claim = new Claim(3, 1, false, true, new Vote(NodeName.of("a@host"), true, 2, true, "test", 1),
 			new JobReport(Set.of("a"), Set.of("b"), new JobInventory(Set.of("a", "b"), Set.of("c")), true,
 					Map.of("a 0 * * * * *", 7L), new JobProgress(1, 2, 3, Map.of("a", 7L), Map.of("b", 2L),
 							new Standing(true, Set.of("a")), Set.of("b"))),

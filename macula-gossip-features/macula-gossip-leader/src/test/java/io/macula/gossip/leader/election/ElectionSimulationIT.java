@@ -213,6 +213,24 @@ class ElectionSimulationIT {
 	}
 
 	@Test
+	void newNodeThatReachesMoreCandidatesThanTheLeaderShouldNotWaitForTheInitialDelay() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = new SimulatedElection(random, 1);
+			SimulatedElection.Node leader = cluster.join(0);
+			cluster.run(SETTLE, NOTHING);
+			cluster.interval = Duration.ofSeconds(6);
+			cluster.timeout = Duration.ofSeconds(20);
+			SimulatedElection.Node successor = cluster.join(1);
+			SimulatedElection.Node other = cluster.join(1);
+			cluster.run(Duration.ofSeconds(2), NOTHING);
+			cluster.cut(leader, other);
+			leader.side = 1;
+			cluster.run(Duration.ofSeconds(7), NOTHING);
+			assertThat(successor.candidate.hasTicket()).as("the successor is queued").isTrue();
+		});
+	}
+
+	@Test
 	void formerLeaderShouldNotActAsLeaderAfterALongPause() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = new SimulatedElection(random, 1);
