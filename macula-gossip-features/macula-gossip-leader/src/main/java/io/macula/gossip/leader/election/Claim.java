@@ -40,13 +40,6 @@ record Claim(long version, long ticket, boolean isolated, boolean leading, Vote 
 		return this.ticket != 0;
 	}
 
-	/**
-	 * Return whether the node is queued, leads, or waits to get its ticket back.
-	 */
-	boolean isEstablished() {
-		return hasTicket() || this.leading || this.waiting;
-	}
-
 	Standing standing() {
 		return this.jobs.progress().standing();
 	}

@@ -355,9 +355,9 @@ final class Election {
 
 	/**
 	 * Return whether this node reaches as many candidates as each one that is already
-	 * queued. A newcomer then need not listen any longer, and can take over at once. The
-	 * established ones are counted too, so that another newcomer does not stand in for
-	 * one that holds calls.
+	 * queued. A newcomer then need not listen any longer, and can take over at once.
+	 * Those that hold calls are counted too, so that another newcomer does not stand in
+	 * for one of them.
 	 */
 	private boolean hasFoundAll() {
 		List<Vote> queued = this.peers.claims()
@@ -366,11 +366,11 @@ final class Election {
 			.map(Claim::vote)
 			.toList();
 		return isConfirmed() && !queued.isEmpty()
-				&& queued.stream().allMatch((vote) -> vote.reach() <= reach() && vote.established() <= established());
+				&& queued.stream().allMatch((vote) -> vote.reach() <= reach() && vote.holders() <= holders());
 	}
 
-	private long established() {
-		return this.peers.established() + (this.claim.isEstablished() ? 1 : 0);
+	private long holders() {
+		return this.peers.holders() + ((this.claim.waiting() || this.jobs.isHoldingCalls()) ? 1 : 0);
 	}
 
 	private void vote() {
@@ -639,7 +639,7 @@ final class Election {
 	 */
 	private void setVote(@Nullable NodeName candidate, boolean leading, @Nullable LinkedInstance counted) {
 		Vote vote = new Vote(candidate, leading, reach(), reach() >= this.settings.minimumNodes(),
-				this.environment.isEmpty() ? environmentOf(candidate) : this.environment, established());
+				this.environment.isEmpty() ? environmentOf(candidate) : this.environment, holders());
 		Vote before = ownVote();
 		if (vote.equals(before)) {
 			return;
@@ -659,7 +659,7 @@ final class Election {
 			this.calls.report();
 		}
 		// Only hasFoundAll reads the reach, and only that of a queued node
-		if ((vote.reach() != before.reach() || vote.established() != before.established())
+		if ((vote.reach() != before.reach() || vote.holders() != before.holders())
 				&& (this.claim.hasTicket() || this.claim.leading())) {
 			this.peers.withoutTicket().stream().filter((peer) -> peer != counted).forEach(this::require);
 		}

@@ -42,6 +42,10 @@ final class JobExchange {
 						this.jobs.standing(), peer.succeededJobs));
 	}
 
+	boolean isHoldingCalls() {
+		return this.jobs.isHoldingCalls();
+	}
+
 	/**
 	 * This node has started a job.
 	 * @return whether a peer does not know that yet

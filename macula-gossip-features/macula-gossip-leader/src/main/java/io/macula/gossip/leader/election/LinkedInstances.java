@@ -29,7 +29,7 @@ final class LinkedInstances {
 
 	private int candidates;
 
-	private int established;
+	private int holders;
 
 	/** Built when it is read after a change. */
 	private @Nullable Claims claims;
@@ -80,7 +80,7 @@ final class LinkedInstances {
 	private void count(@Nullable Claim claim, int change) {
 		if (claim != null) {
 			this.candidates += change;
-			this.established += claim.isEstablished() ? change : 0;
+			this.holders += (claim.waiting() || claim.jobs().holdingCalls()) ? change : 0;
 		}
 	}
 
@@ -115,10 +115,10 @@ final class LinkedInstances {
 	}
 
 	/**
-	 * Return how many of those claims are {@link Claim#isEstablished() established}.
+	 * Return how many of those peers hold calls, or wait because they may be cut off.
 	 */
-	int established() {
-		return this.established;
+	int holders() {
+		return this.holders;
 	}
 
 	Stream<Map.Entry<NodeName, Claim>> claims() {

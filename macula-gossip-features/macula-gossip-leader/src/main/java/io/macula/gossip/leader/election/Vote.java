@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param eligible whether those are as many as its own minimum, so that it could lead
  * @param environment the environment that the node works for: its own, or else its
  * candidate's; empty for none
- * @param established how many candidates in its reach are no newcomers; 0 from the
- * baseline
+ * @param holders how many candidates in its reach hold calls or may be cut off; 0 from
+ * the baseline
  */
 record Vote(@Nullable NodeName candidate, boolean leading, long reach, boolean eligible, String environment,
-		long established) {
+		long holders) {
 
 	/**
 	 * Return whether this vote concerns the election of an environment. A node without an
@@ -53,7 +53,7 @@ record Vote(@Nullable NodeName candidate, boolean leading, long reach, boolean e
 	Term toTerm() {
 		return TupleTerm.of(BinaryTerm.ofUtf8((this.candidate != null) ? this.candidate.value() : ""),
 				Term.of(this.leading), IntegerTerm.of(this.reach), Term.of(this.eligible),
-				BinaryTerm.ofUtf8(this.environment), IntegerTerm.of(this.established));
+				BinaryTerm.ofUtf8(this.environment), IntegerTerm.of(this.holders));
 	}
 
 	static @Nullable Vote read(Term term) {

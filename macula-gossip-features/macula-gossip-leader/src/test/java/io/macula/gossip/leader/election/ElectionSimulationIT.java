@@ -231,6 +231,25 @@ class ElectionSimulationIT {
 	}
 
 	@Test
+	void followerThatHoldsNoCallsShouldNotDelayTwoNewNodesThatCannotReachIt() {
+		forSeeds((random) -> {
+			SimulatedElection cluster = new SimulatedElection(random, 1);
+			IntStream.range(0, 2).forEach((i) -> cluster.join(0));
+			cluster.run(SETTLE, NOTHING);
+			List<SimulatedElection.Node> old = List.copyOf(cluster.nodes());
+			cluster.interval = Duration.ofSeconds(6);
+			cluster.timeout = Duration.ofSeconds(20);
+			SimulatedElection.Node successor = cluster.join(1);
+			SimulatedElection.Node other = cluster.join(1);
+			old.forEach((node) -> cluster.cut(node, other));
+			old.stream().filter((node) -> !node.isLeader()).forEach((follower) -> cluster.cut(follower, successor));
+			old.forEach((node) -> node.side = 1);
+			cluster.run(Duration.ofSeconds(9), NOTHING);
+			assertThat(successor.candidate.hasTicket()).as("the successor is queued").isTrue();
+		});
+	}
+
+	@Test
 	void formerLeaderShouldNotActAsLeaderAfterALongPause() {
 		forSeeds((random) -> {
 			SimulatedElection cluster = new SimulatedElection(random, 1);
