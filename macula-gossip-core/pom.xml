@@ -63,6 +63,10 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<!-- Floods, pauses and fuzzers need the cores to themselves -->
+					<forkCount>1</forkCount>
+				</configuration>
 				<executions>
 					<execution>
 						<id>default-test</id>
