@@ -41,8 +41,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class DevtoolsRestartIT {
 
-	private static final Path CLASSES = Path.of("target", "classes").toAbsolutePath();
-
 	private final int port = Loopback.freePort();
 
 	private final int epmdPort = Loopback.freePort();
@@ -96,22 +94,30 @@ class DevtoolsRestartIT {
 	}
 
 	private List<String> command() {
-		Path jar = this.directory.resolve("starter.jar");
-		int status = ToolProvider.findFirst("jar")
-			.orElseThrow()
-			.run(System.out, System.err, "--create", "--file", jar.toString(), "-C", CLASSES.toString(), ".");
-		assertThat(status).isZero();
 		List<String> command = new ArrayList<>(ChildProcess.java(Application.class.getName(),
 				"--spring.application.name=orders", "--spring.main.web-application-type=none",
 				"--macula.gossip.interfaces=127.0.0.1", "--macula.gossip.ttl=0", "--macula.gossip.port=" + this.port,
 				"--macula.gossip.distribution.epmd-port=" + this.epmdPort));
 		int classPath = command.indexOf("-cp") + 1;
 		List<String> entries = new ArrayList<>(List.of(command.get(classPath).split(File.pathSeparator)));
-		assertThat(entries.remove(CLASSES.toString())).isTrue();
-		entries.add(jar.toString());
+		entries.replaceAll(
+				(entry) -> entry.endsWith("target/classes") && new File(entry).isDirectory() ? packaged(entry) : entry);
 		entries.add(Path.of("target", "devtools") + File.separator + "*");
 		command.set(classPath, String.join(File.pathSeparator, entries));
 		return command;
+	}
+
+	/**
+	 * Devtools reloads directories, and users have the starter's modules as jars.
+	 */
+	private String packaged(String classes) {
+		String module = Path.of(classes).getParent().getParent().getFileName().toString();
+		String jar = this.directory.resolve(module + ".jar").toString();
+		int status = ToolProvider.findFirst("jar")
+			.orElseThrow()
+			.run(System.out, System.err, "--create", "--file", jar, "-C", classes, ".");
+		assertThat(status).as("the result of packaging %s", classes).isZero();
+		return jar;
 	}
 
 	/**
