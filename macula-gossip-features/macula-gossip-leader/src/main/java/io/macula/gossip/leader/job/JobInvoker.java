@@ -229,6 +229,10 @@ public final class JobInvoker {
 	 */
 	private Consumer<Boolean> track(Job job, Caller caller) {
 		Consumer<Boolean> untrack = this.running.begin(job, caller);
+		TaskRun run = caller.run();
+		if (run != null) {
+			run.entered();
+		}
 		RunCounters runs = this.statistics.of(job);
 		runs.begun();
 		return (cancelled) -> {

@@ -74,6 +74,8 @@ public final class TaskRun {
 
 	private volatile boolean called;
 
+	private volatile boolean entered;
+
 	private volatile boolean ended;
 
 	private volatile long endedAt;
@@ -145,6 +147,13 @@ public final class TaskRun {
 	 */
 	public void called() {
 		this.called = true;
+	}
+
+	/**
+	 * Note that an admitted call is among those that a shutdown waits for.
+	 */
+	public void entered() {
+		this.entered = true;
 	}
 
 	/**
@@ -304,13 +313,15 @@ public final class TaskRun {
 	}
 
 	/**
-	 * Return whether the task is running, or its first call is on the way to another
-	 * thread.
+	 * Return whether the task is running, or its first call is on the way to its method
+	 * on another thread.
 	 */
 	boolean isUnfinished() {
-		boolean undecided = this.state == State.NO_CALL || this.state == State.PROPOSED;
-		return !this.ended
-				|| (this.called && undecided && this.task.tasks().nanoTime() - this.endedAt < HAND_OFF.toNanos());
+		return !this.ended || switch (this.state) {
+			case NO_CALL -> this.called && this.task.tasks().nanoTime() - this.endedAt < HAND_OFF.toNanos();
+			case PROPOSED, ADMITTED -> !this.entered;
+			default -> false;
+		};
 	}
 
 	/**

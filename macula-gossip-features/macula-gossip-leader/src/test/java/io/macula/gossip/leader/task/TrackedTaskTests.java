@@ -12,6 +12,7 @@ import io.macula.gossip.leader.gate.JobGate;
 import io.macula.gossip.leader.gate.TaskLedger;
 import io.macula.gossip.leader.gate.TaskName;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -80,6 +81,23 @@ class TrackedTaskTests {
 		given(this.gate.begin("job")).willReturn(!led);
 		this.now = this.now.plusSeconds(seconds);
 		assertThat(call()).isEqualTo(runs);
+	}
+
+	@Test
+	void asynchronousCallShouldKeepItsRunUnfinishedUntilAShutdownCanWaitForIt() {
+		given(this.ledger.beginPeriodic(NAME, "job")).willReturn(true);
+		add(new Schedule(null, Duration.ofDays(1))).run();
+		TaskRun run = this.runs.get(0);
+		run.called();
+		run.end();
+		assertThat(run.isUnfinished()).as("in the executor's queue").isTrue();
+		run.propose("job");
+		this.now = this.now.plusSeconds(2);
+		assertThat(run.isUnfinished()).as("waiting for the other candidates").isTrue();
+		assertThat(call()).isTrue();
+		assertThat(run.isUnfinished()).as("admitted").isTrue();
+		run.entered();
+		assertThat(run.isUnfinished()).isFalse();
 	}
 
 	private TrackedTask add(Schedule schedule) {
