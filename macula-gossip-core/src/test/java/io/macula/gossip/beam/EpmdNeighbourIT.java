@@ -51,6 +51,7 @@ class EpmdNeighbourIT {
 					"false", "-epmd_module", "erl_epmd"));
 			try (ChildProcess rabbit = new ChildProcess(new ProcessBuilder(erl))) {
 				awaitRabbitFromTheOtherHost(lan);
+				Awaitility.await().until(() -> logged(host, "This node serves EPMD", "'rabbit' uses it"));
 				host.stop();
 				visible.stop();
 				Awaitility.await().until(() -> logged(host, "Started 'epmd -daemon'", "[rabbit]"));

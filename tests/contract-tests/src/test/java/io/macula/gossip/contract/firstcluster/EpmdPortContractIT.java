@@ -41,8 +41,6 @@ class EpmdPortContractIT {
 
 	private static final String UNREGISTERED = "BEAM nodes cannot connect";
 
-	private static final String SERVING = "This node serves EPMD";
-
 	private final Cluster cluster = Cluster.onLoopback();
 
 	private final List<AutoCloseable> sockets = new CopyOnWriteArrayList<>();
@@ -92,20 +90,28 @@ class EpmdPortContractIT {
 		ConfigurableApplicationContext context = start("secret=hush");
 		awaitLine(output, UNREGISTERED);
 		closeSockets();
-		awaitLine(output, SERVING);
 		Awaitility.await().untilAsserted(() -> assertThat(endpoint(context).warnings()).isEmpty());
+		assertThat(registeredNames()).contains(registration(context));
 	}
 
 	@Test
-	void nodeShouldLogWheneverItStartsServingEpmd(CapturedOutput output) {
+	void nodesWithoutErlangShouldHandOverEpmdWithoutLoggingIt(CapturedOutput output) {
 		ConfigurableApplicationContext first = start("secret=hush");
-		assertThat(awaitLine(output, SERVING)).contains("INFO", "port " + this.cluster.epmdPort(),
-				"macula.gossip.distribution.embedded-epmd=false");
-		start("secret=hush");
-		assertThat(output).containsOnlyOnce(SERVING);
+		String second = registration(start("secret=hush"));
 		first.close();
-		Awaitility.await().untilAsserted(() -> assertThat(lines(output, SERVING)).hasSize(2));
-		assertThat(output).doesNotContain(UNREGISTERED, "no EPMD");
+		Awaitility.await().ignoreExceptions().untilAsserted(() -> assertThat(registeredNames()).contains(second));
+		assertThat(output).doesNotContain("EPMD");
+	}
+
+	private static String registration(ConfigurableApplicationContext context) {
+		return "name " + Cluster.service(context).getNodeName().value().split("@")[0] + " at port";
+	}
+
+	private String registeredNames() throws IOException {
+		try (Socket epmd = new Socket("127.0.0.1", this.cluster.epmdPort())) {
+			epmd.getOutputStream().write(new byte[] { 0, 1, 'n' });
+			return new String(epmd.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
+		}
 	}
 
 	private ConfigurableApplicationContext start(String setting) {
