@@ -41,6 +41,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.SpringVersion;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
@@ -98,7 +99,10 @@ class SlowStopContractIT {
 		CompletableFuture.delayedExecutor(9, TimeUnit.SECONDS).execute(() -> this.work.queue.add("end"));
 		context.close();
 		assertThat(output).containsOnlyOnce(WAITING);
-		assertThat(Warnings.in(output)).isEmpty();
+		// Before Spring Framework 6.2.10, that executor interrupts its tasks at once
+		boolean cutOff = application == OnAnExecutorThatWaits.class
+				&& SpringVersion.getVersion().matches("6\\.2\\.\\d");
+		assertThat(Warnings.in(output)).hasSize(cutOff ? 1 : 0);
 	}
 
 	@Test
