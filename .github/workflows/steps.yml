@@ -12,7 +12,8 @@ permissions:
   contents: read
 jobs:
   run:
-    timeout-minutes: 60
+    # The steps slow and matrix each take about two hours on two cores
+    timeout-minutes: 240
     runs-on: ubuntu-latest
     # .ci/run installs Debian's packages, and creates network namespaces and containers
     container:
