@@ -12,7 +12,7 @@ permissions:
   contents: read
 jobs:
   run:
-    # The steps slow and matrix each take about two hours on two cores
+    # The steps slow and matrix take hours on two cores
     timeout-minutes: 240
     runs-on: ubuntu-latest
     # .ci/run installs Debian's packages, and creates network namespaces and containers
