@@ -100,7 +100,7 @@ class DevtoolsRestartIT {
 				"--macula.gossip.distribution.epmd-port=" + this.epmdPort));
 		int classPath = command.indexOf("-cp") + 1;
 		List<String> entries = new ArrayList<>(List.of(command.get(classPath).split(File.pathSeparator)));
-		entries.replaceAll((entry) -> (entry.endsWith("target/classes") && new File(entry).isDirectory())
+		entries.replaceAll((entry) -> (new File(entry).isDirectory() && Path.of(entry).endsWith("target/classes"))
 				? packaged(entry) : entry);
 		entries.add(Path.of("target", "devtools") + File.separator + "*");
 		command.set(classPath, String.join(File.pathSeparator, entries));
